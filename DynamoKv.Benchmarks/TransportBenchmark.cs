@@ -6,7 +6,7 @@ using DynamoKv.Web.Hosting.Networking;
 
 namespace DynamoKv.Benchmarks;
 
-/// <summary>Measures gRPC transport throughput over loopback with at most 8,000 messages in flight.</summary>
+/// <summary>Measures the transport's throughput over loopback with at most 8,000 messages in flight.</summary>
 internal static class TransportBenchmark
 {
     private const int MessageCount = 300_000;
@@ -48,13 +48,15 @@ internal static class TransportBenchmark
         var start = to.Count;
         for (var sent = 0; sent < MessageCount; sent++)
         {
-            from.Send(new NodeId("b"), message);
+            from.Post(new NodeId("b"), message);
             if (sent % 64 == 0)
             {
+                from.Flush();
                 WaitForCount(to, start + sent - MaxMessagesInFlight);
             }
         }
 
+        from.Flush();
         WaitForCount(to, start + MessageCount);
         return MessageCount;
     }
@@ -62,19 +64,22 @@ internal static class TransportBenchmark
     private static long SendAndAcknowledge(PeerTransport a, PeerTransport b, CountingReceiver receiverA, CountingReceiver receiverB)
     {
         var acknowledged = new Message.ReplicaPutAcknowledged(SampleOperationId);
-        receiverB.OnReceived = () => b.Send(new NodeId("a"), acknowledged);
+        receiverB.OnReceived = () => b.Post(new NodeId("a"), acknowledged);
+        receiverB.OnBatchEnd = b.Flush;
         var start = receiverA.Count;
         for (var sent = 0; sent < MessageCount / 2; sent++)
         {
-            a.Send(new NodeId("b"), SamplePut);
+            a.Post(new NodeId("b"), SamplePut);
             if (sent % 64 == 0)
             {
+                a.Flush();
                 WaitForCount(receiverA, start + sent - MaxMessagesInFlight);
             }
         }
 
+        a.Flush();
         WaitForCount(receiverA, start + (MessageCount / 2));
-        receiverB.OnReceived = null;
+        (receiverB.OnReceived, receiverB.OnBatchEnd) = (null, null);
         return MessageCount;
     }
 
@@ -115,6 +120,15 @@ internal static class TransportBenchmark
         public long Count => Volatile.Read(ref _count);
 
         public Action? OnReceived { get; set; }
+
+        public Action? OnBatchEnd { get; set; }
+
+        public int Receive(NodeId sender, IReceivedMessages messages)
+        {
+            messages.Read(message => TryReceive(sender, message));
+            OnBatchEnd?.Invoke();
+            return 0;
+        }
 
         public bool TryReceive(NodeId sender, Message message)
         {

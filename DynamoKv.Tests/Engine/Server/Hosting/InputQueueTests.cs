@@ -1,5 +1,6 @@
 // Tests the limits, batching and wake-ups of the event loop's input queue.
 using DynamoKv.Engine.Hosting.Requests;
+using DynamoKv.Engine.Networking.Sockets;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;
@@ -92,7 +93,7 @@ public sealed class InputQueueTests
     public async Task An_input_wakes_a_waiting_reader(string kind)
     {
         var queue = CreateOpenQueue(maxMessages: 1_000);
-        var woken = await StartWaitingReaderAsync(queue);
+        var woken = StartWaitingReader(queue);
 
         Assert.True(kind switch
         {
@@ -108,7 +109,7 @@ public sealed class InputQueueTests
     public async Task A_wake_request_wakes_a_waiting_reader()
     {
         var queue = CreateOpenQueue(maxMessages: 1);
-        var woken = await StartWaitingReaderAsync(queue);
+        var woken = StartWaitingReader(queue);
 
         queue.WakeReader();
 
@@ -116,28 +117,28 @@ public sealed class InputQueueTests
     }
 
     [Fact]
-    public async Task A_wake_request_is_kept_until_the_reader_waits()
+    public void A_wake_request_is_kept_until_the_reader_waits()
     {
         var queue = CreateOpenQueue(maxMessages: 1);
 
         queue.WakeReader();
 
-        await WithTimeout(Task.Run(queue.WaitForInput, TestContext.Current.CancellationToken));
+        using var reader = new SocketPoller();
+        Assert.Equal((false, true), (queue.TryBeginSleep(reader), queue.TryBeginSleep(reader)));
     }
 
-    /// <summary>Starts a reader and waits until it blocks. The inner task completes when the reader wakes.</summary>
-    private static async Task<Task> StartWaitingReaderAsync(InputQueue queue)
+    /// <summary>Puts a reader to sleep. The task completes when the reader wakes.</summary>
+    private static Task StartWaitingReader(InputQueue queue)
     {
-        var woken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var reader = new Thread(() =>
+        var reader = new SocketPoller();
+        Assert.True(queue.TryBeginSleep(reader));
+        return Task.Run(() =>
         {
-            queue.WaitForInput();
-            woken.SetResult();
+            using (reader)
+            {
+                reader.Poll(Timeout.InfiniteTimeSpan);
+            }
         });
-        reader.IsBackground = true;
-        reader.Start();
-        await WaitUntilAsync(() => reader.ThreadState.HasFlag(ThreadState.WaitSleepJoin), "the reader waits");
-        return woken.Task;
     }
 
     private static InputQueue CreateOpenQueue(int maxMessages, long maxBytes = long.MaxValue)

@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Links;
 
@@ -87,18 +86,35 @@ public sealed class LinkBacklogTests
     }
 
     [Fact]
-    public async Task Receiver_acknowledges_many_batches_at_once_and_repeats_the_count()
+    public void Receiver_acknowledges_many_batches_at_once_and_only_after_a_pause()
     {
-        var acknowledger = new BatchAcknowledger(TimeProvider.System, repeatAfter: TimeSpan.FromMilliseconds(1));
-        var sent = Channel.CreateUnbounded<long>();
-        using var stop = new CancellationTokenSource(Eventually.Timeout);
+        var acknowledger = new BatchAcknowledger(_time);
         acknowledger.Record();
         acknowledger.Record();
+        Assert.Equal(2, acknowledger.TakeDueCount());
 
-        var running = acknowledger.RunAsync(count => sent.Writer.WriteAsync(count, stop.Token).AsTask(), stop.Token);
+        acknowledger.Record();
+        Assert.Null(acknowledger.TakeDueCount());
+        _time.Advance(Second);
 
-        Assert.Equal((2, 2), (await sent.Reader.ReadAsync(stop.Token), await sent.Reader.ReadAsync(stop.Token)));
-        await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.Equal(3, acknowledger.TakeDueCount());
+        _time.Advance(Second);
+        Assert.Null(acknowledger.TakeDueCount());
+    }
+
+    [Fact]
+    public void Delayed_batch_is_acknowledged_after_its_delay_although_later_ones_keep_arriving()
+    {
+        var acknowledger = new BatchAcknowledger(_time);
+        var reported = new List<long?>();
+        for (var second = 0; second < 4; second++)
+        {
+            acknowledger.Postpone(2 * Second);
+            acknowledger.Record();
+            reported.Add(acknowledger.TakeDueCount());
+            _time.Advance(Second);
+        }
+
+        Assert.Equal([null, null, null, 1], reported);
     }
 }

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-/// <summary>Tests a link to a peer whose HTTP/2 flow control window is small enough to block a write.</summary>
+/// <summary>Tests a peer of 0.13.0 whose HTTP/2 flow control window is small enough to block a write.</summary>
 public sealed class GrpcFlowControlTests : IAsyncLifetime
 {
     private const int FlowControlWindowBytes = 65_535;
@@ -25,7 +25,11 @@ public sealed class GrpcFlowControlTests : IAsyncLifetime
 
     public GrpcFlowControlTests()
     {
-        _peerTransport = new PeerTransport(TransportTestNode.CreateOptions(PeerId.Value), _inbox, new FakePeerRpcHandler());
+        var options = TransportTestNode.CreateOptions(PeerId.Value) with
+        {
+            Versions = new(WireVersion.Oldest, WireVersion.Oldest),
+        };
+        _peerTransport = new PeerTransport(options, _inbox, new FakePeerRpcHandler());
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(server =>
         {

@@ -10,7 +10,7 @@ using Grpc.Core;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-public sealed class HandshakeTests
+public class HandshakeTests : LinkTestBase
 {
     private const string OtherSecret = "a secret of somebody else";
 
@@ -19,8 +19,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Accepts_a_caller_with_the_cluster_secret()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         var self = RawFrameClient.CreateIdentity("caller");
 
         await caller.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, CalleeId));
@@ -35,8 +35,8 @@ public sealed class HandshakeTests
     [InlineData(null)]
     public async Task Rejects_a_caller_with_a_wrong_or_missing_secret(string? secret)
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         var self = RawFrameClient.CreateIdentity("caller", secret);
 
         await caller.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, CalleeId));
@@ -49,13 +49,13 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Rejects_a_replayed_handshake()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
+        await using var callee = await StartAsync("callee");
         var self = RawFrameClient.CreateIdentity("caller");
-        using var honest = new RawFrameClient(callee.Address);
+        using var honest = Connect(callee.Address);
         var recorded = await honest.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, CalleeId));
         await honest.ReceiveAsync(FrameField.Welcome);
 
-        using var replayer = new RawFrameClient(callee.Address);
+        using var replayer = Connect(callee.Address);
         await replayer.SendAsync(FrameField.Hello, recorded.Hello);
         await replayer.ReceiveAsync(FrameField.Challenge);
         await replayer.SendAsync(FrameField.Proof, recorded.Proof);
@@ -66,8 +66,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Rejects_a_caller_that_presents_a_server_side_proof()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         var self = RawFrameClient.CreateIdentity("caller");
         var hello = self.CreateHello(ConnectionPurpose.Messages, CalleeId).Encode();
 
@@ -81,8 +81,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Rejects_a_hello_addressed_to_a_different_node()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
 
         await caller.SendAsync(FrameField.Hello, RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, new NodeId("another")).Encode());
 
@@ -94,8 +94,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Rejects_a_node_from_another_cluster_even_with_the_right_secret()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
 
         await caller.SendAsync(FrameField.Hello, RawFrameClient.CreateIdentity("caller", cluster: "another").CreateHello(ConnectionPurpose.Messages, CalleeId).Encode());
 
@@ -107,8 +107,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Rejects_a_caller_with_an_incompatible_protocol_version()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         var newer = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId) with { Versions = new WireVersions(9, WireVersion.Current + 1) };
 
         await caller.SendAsync(FrameField.Hello, newer.Encode());
@@ -119,8 +119,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Accepts_a_newer_caller_that_supports_the_current_protocol_version()
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         var self = RawFrameClient.CreateIdentity("caller");
 
         await caller.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, CalleeId) with { Versions = new WireVersions(9, 1) });
@@ -134,8 +134,8 @@ public sealed class HandshakeTests
     [InlineData(FrameField.Proof)]
     public async Task Rejects_a_connection_that_does_not_start_with_a_hello(int field)
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
 
         await caller.SendAsync(field, EncodeEnvelope(new Message.Ping()));
 
@@ -149,8 +149,8 @@ public sealed class HandshakeTests
     [InlineData(ConnectionPurpose.Introduction)]
     public async Task Discards_messages_sent_before_authentication(object purpose)
     {
-        await using var callee = await TransportTestNode.StartAsync("callee");
-        using var caller = new RawFrameClient(callee.Address);
+        await using var callee = await StartAsync("callee");
+        using var caller = Connect(callee.Address);
         await caller.SendAsync(FrameField.Hello, RawFrameClient.CreateIdentity("caller", OtherSecret).CreateHello((ConnectionPurpose)purpose, CalleeId).Encode());
         await caller.ReceiveAsync(FrameField.Challenge);
 
@@ -163,8 +163,8 @@ public sealed class HandshakeTests
     [Fact]
     public async Task Client_rejects_a_server_that_does_not_know_the_secret()
     {
-        await using var member = await TransportTestNode.StartAsync("member");
-        await using var impostor = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("impostor") with { Secrets = ClusterSecrets.None });
+        await using var member = await StartAsync("member");
+        await using var impostor = await TransportTestNode.StartAsync(CreateOptions("impostor") with { Secrets = ClusterSecrets.None });
         TransportTestNode.ShareAddresses(member, impostor);
 
         member.Send(impostor.Id, 1);
@@ -177,15 +177,15 @@ public sealed class HandshakeTests
     public async Task Secret_rotation_keeps_old_and_new_nodes_connected()
     {
         const string NewSecret = "the secret of tomorrow";
-        await using var before = await TransportTestNode.StartAsync("before");
+        await using var before = await StartAsync("before");
         await using var between =
             await TransportTestNode.StartAsync(
-                TransportTestNode.CreateOptions("between") with
+                CreateOptions("between") with
                 {
                     Secrets = ClusterSecrets.Of(
                     NewSecret, TransportTestNode.Secret)
                 });
-        await using var after = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("after") with { Secrets = ClusterSecrets.Of(NewSecret) });
+        await using var after = await TransportTestNode.StartAsync(CreateOptions("after") with { Secrets = ClusterSecrets.Of(NewSecret) });
         TransportTestNode.ShareAddresses(before, between, after);
 
         await before.SendUntilReceivedAsync(between);
@@ -199,20 +199,20 @@ public sealed class HandshakeTests
 
     [Fact]
     public void ToString_does_not_reveal_the_cluster_secret() =>
-        Assert.DoesNotContain(TransportTestNode.Secret, $"{TransportTestNode.CreateOptions("a")} {ClusterSecrets.Of(TransportTestNode.Secret)}", StringComparison.Ordinal);
+        Assert.DoesNotContain(TransportTestNode.Secret, $"{CreateOptions("a")} {ClusterSecrets.Of(TransportTestNode.Secret)}", StringComparison.Ordinal);
 
     [Fact]
     public async Task Caller_that_disconnects_early_is_not_reported_as_a_security_event()
     {
         var notices = new ConcurrentQueue<TransportNotice>();
-        var options = TransportTestNode.CreateOptions(CalleeId.Value) with { Noticed = notices.Enqueue };
+        var options = CreateOptions(CalleeId.Value) with { Noticed = notices.Enqueue };
         await using var callee = new PeerTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
         var hello = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId);
 
         // Stopping the listener waits until the callee has handled the disconnect.
         await using (var listener = await NodeListener.StartAsync(callee, new IPEndPoint(IPAddress.Loopback, 0)))
         {
-            using var caller = new RawFrameClient(listener.Address);
+            using var caller = Connect(listener.Address);
             await caller.SendAsync(FrameField.Hello, hello.Encode());
             await caller.ReceiveAsync(FrameField.Challenge);
         }

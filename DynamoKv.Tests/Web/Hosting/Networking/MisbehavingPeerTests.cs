@@ -9,7 +9,7 @@ using Grpc.Core;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-public sealed class MisbehavingPeerTests
+public class MisbehavingPeerTests : LinkTestBase
 {
     private static readonly NodeId SilentPeer = new("mute");
 
@@ -17,9 +17,9 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task Stalled_peer_does_not_block_messages_to_other_peers()
     {
-        await using var a = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("a") with { MaxQueuedMessages = 100 });
-        await using var b = await TransportTestNode.StartAsync("b");
-        await using var stalled = await TransportTestNode.StartAsync("still");
+        await using var a = await TransportTestNode.StartAsync(CreateOptions("a") with { MaxQueuedMessages = 100 });
+        await using var b = await StartAsync("b");
+        await using var stalled = await StartAsync("still");
         TransportTestNode.ShareAddresses(a, b, stalled);
         await a.SendUntilReceivedAsync(stalled);
         stalled.Inbox.DeliveryGate.Reset();
@@ -48,8 +48,8 @@ public sealed class MisbehavingPeerTests
     {
         using var mute = new TcpListener(IPAddress.Loopback, 0);
         mute.Start();
-        await using var a = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("a") with { ConnectWithin = TimeSpan.FromHours(1) });
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await TransportTestNode.StartAsync(CreateOptions("a") with { ConnectWithin = TimeSpan.FromHours(1) });
+        await using var b = await StartAsync("b");
         a.Transport.SetMembers([(b.Id, b.Address), (SilentPeer, $"http://{mute.LocalEndpoint}")]);
 
         a.Send(SilentPeer, 1);
@@ -65,7 +65,7 @@ public sealed class MisbehavingPeerTests
     {
         using var mute = new TcpListener(IPAddress.Loopback, 0);
         mute.Start();
-        await using var a = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("a") with { ConnectWithin = TimeSpan.FromMilliseconds(300) });
+        await using var a = await TransportTestNode.StartAsync(CreateOptions("a") with { ConnectWithin = TimeSpan.FromMilliseconds(300) });
         a.Transport.SetMembers([(SilentPeer, $"http://{mute.LocalEndpoint}")]);
 
         a.Send(SilentPeer, 1);
@@ -77,8 +77,8 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task Counts_messages_dropped_because_the_receiver_is_full()
     {
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b", inbox: new RecordingMessageReceiver(capacity: 2));
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b", inbox: new RecordingMessageReceiver(capacity: 2));
         TransportTestNode.ShareAddresses(a, b);
 
         for (var number = 0; number < 5; number++)
@@ -92,8 +92,8 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task Malformed_frame_closes_the_connection_and_is_counted()
     {
-        await using var b = await TransportTestNode.StartAsync("b");
-        using var broken = new RawFrameClient(b.Address);
+        await using var b = await StartAsync("b");
+        using var broken = Connect(b.Address);
         var self = RawFrameClient.CreateIdentity("broken");
         await broken.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await broken.ReceiveAsync(FrameField.Welcome);
@@ -108,15 +108,16 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task Rejects_an_oversized_frame()
     {
-        await using var b = await TransportTestNode.StartAsync("b");
-        using var broken = new RawFrameClient(b.Address);
+        await using var b = await StartAsync("b");
+        using var broken = Connect(b.Address);
         var self = RawFrameClient.CreateIdentity("broken");
         await broken.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await broken.ReceiveAsync(FrameField.Welcome);
 
         var sending = broken.SendAsync(FrameField.Envelopes, new byte[PeerTransport.MaxFrameBytes]);
 
-        Assert.Equal(StatusCode.ResourceExhausted, (await broken.WaitForRejectionAsync()).StatusCode);
+        var expected = Kind == LinkKind.Grpc ? StatusCode.ResourceExhausted : StatusCode.InvalidArgument;
+        Assert.Equal(expected, (await broken.WaitForRejectionAsync()).StatusCode);
         // The write may either complete or be aborted.
         await Hosting.NodeHostHelpers.WithTimeout(Record.ExceptionAsync(() => sending).AsTask());
         Assert.Equal(0, b.Inbox.Count);
@@ -125,9 +126,9 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task A_malformed_message_closes_the_connection_even_if_decoded_later()
     {
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var b = await StartAsync("b");
         b.Inbox.IsBusy = true;
-        using var broken = new RawFrameClient(b.Address);
+        using var broken = Connect(b.Address);
         var self = RawFrameClient.CreateIdentity("broken");
         await broken.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await broken.ReceiveAsync(FrameField.Welcome);
@@ -146,8 +147,8 @@ public sealed class MisbehavingPeerTests
     [Fact]
     public async Task Skips_and_counts_an_unknown_message_type_from_a_newer_peer()
     {
-        await using var b = await TransportTestNode.StartAsync("b");
-        using var newer = new RawFrameClient(b.Address);
+        await using var b = await StartAsync("b");
+        using var newer = Connect(b.Address);
         var self = RawFrameClient.CreateIdentity("newer");
         await newer.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await newer.ReceiveAsync(FrameField.Welcome);

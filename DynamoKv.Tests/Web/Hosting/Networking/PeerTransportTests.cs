@@ -5,14 +5,14 @@ using DynamoKv.Tests.Networking;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-public sealed class PeerTransportTests
+public class PeerTransportTests : LinkTestBase
 {
     [Slow]
     [Fact]
     public async Task Delivers_every_message_type_with_the_sender_id()
     {
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
 
         foreach (var message in MessageSamples.All)
@@ -31,15 +31,16 @@ public sealed class PeerTransportTests
     public async Task Batches_messages_into_frames_and_preserves_their_order()
     {
         const int MessageCount = 20_000;
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
 
         for (var number = 0; number < MessageCount; number++)
         {
-            a.Send(b.Id, number);
+            a.Transport.Post(b.Id, new Message.ReplicaPutAcknowledged(new OperationId(a.Id, number)));
         }
 
+        a.Transport.Flush();
         for (var number = 0; number < MessageCount; number++)
         {
             Assert.Equal(number, Assert.IsType<Message.ReplicaPutAcknowledged>((await b.Inbox.NextAsync()).Message).Operation.Number);
@@ -60,8 +61,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Splits_and_reassembles_a_message_larger_than_a_frame()
     {
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
         var large = CreateReplicaPut(9_000_000);
 
@@ -79,8 +80,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Drops_an_oversized_message_without_affecting_other_messages()
     {
-        await using var a = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("a") with { MaxMessageBytes = 5_000_000 });
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await TransportTestNode.StartAsync(CreateOptions("a") with { MaxMessageBytes = 5_000_000 });
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
 
         a.Transport.Send(b.Id, CreateReplicaPut(6_000_000));
@@ -93,8 +94,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Drops_messages_addressed_to_a_non_member()
     {
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
 
         a.Send(b.Id, 1);
 
@@ -104,8 +105,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Can_reply_to_a_connected_node_before_it_becomes_a_member()
     {
-        await using var seed = await TransportTestNode.StartAsync("seed");
-        await using var joiner = await TransportTestNode.StartAsync("joiner");
+        await using var seed = await StartAsync("seed");
+        await using var joiner = await StartAsync("joiner");
         joiner.Transport.SetMembers([(seed.Id, seed.Address)]);
 
         await joiner.SendUntilReceivedAsync(seed);
@@ -116,8 +117,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Stops_sending_to_a_removed_member()
     {
-        await using var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        await using var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
         await a.SendUntilReceivedAsync(b);
 
@@ -131,7 +132,7 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Refuses_to_connect_to_a_remote_host_without_a_cluster_secret()
     {
-        await using var a = await TransportTestNode.StartAsync(TransportTestNode.CreateOptions("a") with { Secrets = ClusterSecrets.None });
+        await using var a = await TransportTestNode.StartAsync(CreateOptions("a") with { Secrets = ClusterSecrets.None });
         a.Transport.SetMembers([(new NodeId("b"), "http://192.0.2.1:9081")]);
 
         a.Send(new NodeId("b"), 1);
@@ -145,8 +146,8 @@ public sealed class PeerTransportTests
     [Fact]
     public async Task Flushes_queued_messages_on_shutdown()
     {
-        var a = await TransportTestNode.StartAsync("a");
-        await using var b = await TransportTestNode.StartAsync("b");
+        var a = await StartAsync("a");
+        await using var b = await StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
         await a.SendUntilReceivedAsync(b);
         var before = b.Inbox.Count;
