@@ -5,18 +5,32 @@ using Microsoft.Data.Sqlite;
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Reads and writes hints, and keeps the totals for each target node in memory.</summary>
+/// <remarks>
+/// Counting takes about a second per million hints, and would block the node's thread. A rollback therefore restores
+/// the totals from memory, and a clean close saves them. Any other open checks the whole database anyway.
+/// </remarks>
 internal sealed class SqliteHintTable : IDisposable
 {
-    private readonly SqliteStatement _read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget;
+    private const string TotalsRecord = "hint-totals";
+
+    private readonly SqliteStatement _read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove;
     private readonly SqliteStatement _scanKeys, _scanPositions;
-    private readonly SortedDictionary<NodeId, Totals> _totals = [];
+    private readonly SqliteMetadataTable _metadata;
+    private readonly Dictionary<NodeId, Instant> _oldest = []; // A target is absent if the table must be queried.
+    private SortedDictionary<NodeId, HintTotals> _totals;
+    private SortedDictionary<NodeId, HintTotals>? _committedTotals; // Null until a hint changes in the transaction.
 
     // A node reads a hint before it replaces or removes it, so remembering what it found saves a second lookup.
     private (NodeId Target, Key Key, Footprint? Found)? _lastLookup;
 
     /// <param name="isBounded">True if the database has a size limit.</param>
-    public SqliteHintTable(SqliteConnection connection, bool isBounded)
+    public SqliteHintTable(
+        SqliteConnection connection, SqliteMetadataTable metadata, StoreHeader header, bool isBounded)
     {
+        _metadata = metadata;
+        var saved = header.IsClean != 0 ? metadata.Read(TotalsRecord) : null;
+        _totals = (saved is null ? null : HintTotals.Decode(saved, header.Incarnation)) ?? CountByTarget(connection);
+
         const string SelectHints = "SELECT target, key, kept_since, checksum, versions, bytes FROM hints";
         _read = new SqliteStatement(connection, $"{SelectHints} WHERE target = ?1 AND key = ?2");
         _selectByKey = new SqliteStatement(connection, $"{SelectHints} WHERE key = ?1 ORDER BY target");
@@ -27,10 +41,6 @@ internal sealed class SqliteHintTable : IDisposable
             ORDER BY kept_since, key
             """);
         _selectOldest = new SqliteStatement(connection, "SELECT min(kept_since) FROM hints WHERE target = ?1");
-        _countByTarget = new SqliteStatement(connection, """
-            SELECT target, count(*), sum(bytes), sum(length(target) + length(key)), sum(length(versions))
-            FROM hints GROUP BY target
-            """);
         _remove = new SqliteStatement(connection, "DELETE FROM hints WHERE target = ?1 AND key = ?2");
 
         // With SELECT, reaching the size limit rolls back only this statement; see SqliteRowWriter.
@@ -39,7 +49,6 @@ internal sealed class SqliteHintTable : IDisposable
             {(isBounded ? "SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true" : "VALUES (?1, ?2, ?3, ?4, ?5, ?6)")}
             ON CONFLICT (key, target) DO UPDATE SET kept_since = ?3, bytes = ?4, checksum = ?5, versions = ?6
             """);
-        ReloadCounts();
     }
 
     private delegate bool RowReader<T>(SqliteStatement row, [MaybeNullWhen(false)] out T read);
@@ -104,28 +113,24 @@ internal sealed class SqliteHintTable : IDisposable
         }
     }
 
-    /// <summary>Reloads the per-target totals from the table, for example after a rollback.</summary>
-    public void ReloadCounts()
-    {
-        _totals.Clear();
-        _lastLookup = null;
-        while (_countByTarget.Step())
-        {
-            var count = _countByTarget.GetInt64(1);
-            _totals[new NodeId(Encoding.UTF8.GetString(_countByTarget.GetBlob(0)))] = new Totals
-            {
-                Count = count,
-                Bytes = _countByTarget.GetInt64(2),
-                DiskBytes = Hint.EstimateDiskBytes(count, _countByTarget.GetInt64(3), _countByTarget.GetInt64(4)),
-            };
-        }
+    /// <summary>Must be called after each successful commit.</summary>
+    public void Commit() => _committedTotals = null;
 
-        _countByTarget.Reset();
+    /// <summary>Restores the totals of the last commit, without reading the table.</summary>
+    public void Rollback()
+    {
+        (_totals, _committedTotals, _lastLookup) = (_committedTotals ?? _totals, null, null);
+        _oldest.Clear();
     }
+
+    /// <summary>Saves the totals for the next open. It must succeed before the store is marked as clean.</summary>
+    public void SaveTotals(long incarnation) => _metadata.Write(
+        TotalsRecord, IsEmpty ? default(ReadOnlyMemory<byte>?) : HintTotals.Encode(_totals, incarnation));
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
+        SqliteStatement[] statements =
+            [_read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _scanKeys, _scanPositions];
         foreach (var statement in statements)
         {
             statement.Dispose();
@@ -134,6 +139,23 @@ internal sealed class SqliteHintTable : IDisposable
 
     internal static long ComputeChecksum(ReadOnlySpan<byte> target, ReadOnlySpan<byte> key, ReadOnlySpan<byte> versions) =>
         (long)XxHash3.HashToUInt64(versions, (long)XxHash3.HashToUInt64(key, (long)XxHash3.HashToUInt64(target)));
+
+    private static SortedDictionary<NodeId, HintTotals> CountByTarget(SqliteConnection connection)
+    {
+        using var row = new SqliteStatement(connection, """
+            SELECT target, count(*), sum(bytes), sum(length(target) + length(key)), sum(length(versions))
+            FROM hints GROUP BY target
+            """);
+        var totals = new SortedDictionary<NodeId, HintTotals>();
+        while (row.Step())
+        {
+            var (target, count) = (new NodeId(Encoding.UTF8.GetString(row.GetBlob(0))), row.GetInt64(1));
+            var diskBytes = Hint.EstimateDiskBytes(count, row.GetInt64(3), row.GetInt64(4));
+            totals[target] = new HintTotals(count, row.GetInt64(2), diskBytes);
+        }
+
+        return totals;
+    }
 
     private static List<Hint> ReadPage(SqliteStatement statement, int limit) => ReadPage<Hint>(statement, limit, TryReadHint);
 
@@ -204,33 +226,35 @@ internal sealed class SqliteHintTable : IDisposable
         return _lastLookup?.Found;
     }
 
-    private HintTarget Describe(KeyValuePair<NodeId, Totals> entry)
+    private HintTarget Describe(KeyValuePair<NodeId, HintTotals> entry)
     {
         var (target, totals) = entry;
-        totals.Oldest ??= new Instant(_selectOldest.Bind(1, ToUtf8(target)).ExecuteScalar() ?? 0);
-        return new HintTarget(target, totals.Count, totals.Bytes, totals.Oldest.Value) { DiskBytes = totals.DiskBytes };
+        if (!_oldest.TryGetValue(target, out var oldest))
+        {
+            _oldest[target] = oldest = new Instant(_selectOldest.Bind(1, ToUtf8(target)).ExecuteScalar() ?? 0);
+        }
+
+        return new HintTarget(target, totals.Count, totals.Bytes, oldest) { DiskBytes = totals.DiskBytes };
     }
 
     private void RecordChange(NodeId target, Key key, Footprint? before, Footprint? after)
     {
         _lastLookup = (target, key, after);
-        if (!_totals.TryGetValue(target, out var totals))
-        {
-            _totals.Add(target, totals = new Totals());
-        }
-
-        totals.Count += (after is null ? 0 : 1) - (before is null ? 0 : 1);
-        totals.Bytes += (after?.Bytes ?? 0) - (before?.Bytes ?? 0);
-        totals.DiskBytes += (after?.DiskBytes ?? 0) - (before?.DiskBytes ?? 0);
-        var hasOldestMoved = before?.KeptSince == totals.Oldest && after?.KeptSince != totals.Oldest;
-        if (hasOldestMoved || after?.KeptSince < totals.Oldest)
-        {
-            totals.Oldest = null;
-        }
-
+        _committedTotals ??= new SortedDictionary<NodeId, HintTotals>(_totals);
+        var totals = _totals.GetValueOrDefault(target);
+        _totals[target] = totals = new HintTotals(
+            totals.Count + (after is null ? 0 : 1) - (before is null ? 0 : 1),
+            totals.Bytes + (after?.Bytes ?? 0) - (before?.Bytes ?? 0),
+            totals.DiskBytes + (after?.DiskBytes ?? 0) - (before?.DiskBytes ?? 0));
         if (totals.Count == 0)
         {
             _totals.Remove(target);
+        }
+
+        if (_oldest.TryGetValue(target, out var oldest)
+            && ((before?.KeptSince == oldest && after?.KeptSince != oldest) || after?.KeptSince < oldest))
+        {
+            _oldest.Remove(target);
         }
     }
 
@@ -240,16 +264,4 @@ internal sealed class SqliteHintTable : IDisposable
 
     /// <summary>What one stored hint, even a damaged one, contributes to its target's totals.</summary>
     private readonly record struct Footprint(long Bytes, long DiskBytes, Instant KeptSince);
-
-    private sealed class Totals
-    {
-        public long Count { get; set; }
-
-        public long Bytes { get; set; }
-
-        public long DiskBytes { get; set; }
-
-        /// <summary>Null if the table must be queried.</summary>
-        public Instant? Oldest { get; set; }
-    }
 }

@@ -41,8 +41,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _rows = new SqliteRowStore(connection, _checkpoints, options, () => _counts);
         _freeSpace = new FreeSpaceReclaimer(connection, _checkpoints);
         _space = options.Reserve is { } reserve ? new(reserve, connection, _rows, _checkpoints, () => _counts) : null;
-        _hints = new SqliteHintTable(connection, isBounded: options.MaxPages is not null);
         _metadata = new SqliteMetadataTable(connection);
+        _hints = new SqliteHintTable(connection, _metadata, header, isBounded: options.MaxPages is not null);
         _transactions = new SqliteTransactions(connection);
     }
 
@@ -198,7 +198,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         Rollback();
         if (!_isFailed && !_isMarkedClean)
         {
-            _transactions.TryMarkClean();
+            TryMarkClean();
         }
 
         _rows.Dispose();
@@ -209,9 +209,23 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _lock.Dispose();
     }
 
+    private void TryMarkClean()
+    {
+        try
+        {
+            _hints.SaveTotals(_committedIncarnation);
+            StoreHeader.MarkClean(_connection);
+        }
+        catch (SqliteException)
+        {
+            // Safe to ignore: without the clean-shutdown flag, the next open just runs an integrity check.
+        }
+    }
+
     private void CommitTransaction()
     {
         _transactions.Commit(_incarnation, _counts);
+        _hints.Commit();
         _rows.Commit();
         _isMarkedClean = false;
         _committedCounts = _counts;
@@ -254,13 +268,13 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _incarnation = _committedIncarnation;
         _lastRowWeight = null;
         _rows.Rollback();
+        _hints.Rollback();
         try
         {
             _transactions.RollbackIfOpen();
             if (!_isClosed)
             {
                 _rows.ReloadAfterRollback();
-                _hints.ReloadCounts();
             }
         }
         catch (SqliteException)

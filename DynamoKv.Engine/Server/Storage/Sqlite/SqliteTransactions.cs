@@ -29,18 +29,6 @@ internal sealed class SqliteTransactions(SqliteConnection connection) : IDisposa
         }
     }
 
-    public void TryMarkClean()
-    {
-        try
-        {
-            StoreHeader.MarkClean(connection);
-        }
-        catch (SqliteException)
-        {
-            // Safe to ignore: without the clean-shutdown flag, the next open just runs an integrity check.
-        }
-    }
-
     public void Dispose()
     {
         _begin.Dispose();
