@@ -15,11 +15,14 @@ internal sealed class BackoffPolicy(ClientRetryOptions options, TimeProvider tim
     public TimeSpan MaxDelay => options.MaxDelay;
 
     /// <summary>Returns the next wait, given the number of earlier waits and the wait the server requires.</summary>
-    /// <remarks>The jitter is added to the required wait, so that rejected clients do not return together.</remarks>
+    /// <remarks>
+    /// The jitter is added to the required wait, and its range is at least as long. Otherwise, clients that a node
+    /// refused together would return together.
+    /// </remarks>
     public TimeSpan NextDelay(int earlierWaits, TimeSpan required)
     {
         var doubled = Math.ScaleB(options.InitialDelay.Ticks, Math.Min(earlierWaits, MaxDoublings));
-        var limit = Math.Min(doubled, (MaxDelay - required).Ticks);
+        var limit = Math.Min(Math.Max(doubled, required.Ticks), (MaxDelay - required).Ticks);
         lock (_randomGate)
         {
             return required + TimeSpan.FromTicks((long)(limit * random.NextDouble()));

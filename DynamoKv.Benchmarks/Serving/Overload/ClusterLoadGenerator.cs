@@ -5,7 +5,7 @@ namespace DynamoKv.Benchmarks.Serving.Overload;
 
 /// <summary>
 /// Generates closed-loop load on all nodes of a cluster. Each connection has one request in flight, and pauses only
-/// for a Retry-After header.
+/// after a Retry-After header, for one to two times its delay, as the .NET client does.
 /// </summary>
 internal sealed class ClusterLoadGenerator(RealCluster cluster, ClusterLoad load)
 {
@@ -61,11 +61,12 @@ internal sealed class ClusterLoadGenerator(RealCluster cluster, ClusterLoad load
     {
         while (watch.Elapsed < end)
         {
-            if (await connection.SendAsync(Interlocked.Increment(ref _requestNumber), watch) is not { } delay)
+            if (await connection.SendAsync(Interlocked.Increment(ref _requestNumber), watch) is not { } wait)
             {
                 continue;
             }
 
+            var delay = wait * (1 + Random.Shared.NextDouble());
             if (watch.Elapsed + delay >= end)
             {
                 return;

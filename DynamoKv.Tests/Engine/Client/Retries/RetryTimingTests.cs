@@ -16,13 +16,19 @@ public sealed class RetryTimingTests
         Assert.Equal([0, 50, 150, 350, 650, 950], harness.AttemptMilliseconds);
     }
 
-    [Fact]
-    public void The_client_waits_for_retry_after_plus_jitter()
+    [Theory]
+    [InlineData(1_000, 0.0, 1_000)]
+    [InlineData(1_000, 0.75, 1_750)]
+    [InlineData(2_000, 0.5, 3_000)]
+    [InlineData(4_000, 0.5, 4_500)] // The maximum delay is 5 s.
+    [InlineData(20, 0.5, 70)] // The backoff is 100 ms.
+    public void The_client_spreads_its_return_over_as_long_again_as_retry_after(
+        int retryAfter, double jitter, int returnsAt)
     {
-        using var harness = new RetryHarness("a", jitter: () => 0.5);
-        harness.Script(FakeReply.Unavailable with { RetryAfter = TimeSpan.FromSeconds(2) });
+        using var harness = new RetryHarness("a", jitter: () => jitter);
+        harness.Script(FakeReply.Unavailable with { RetryAfter = TimeSpan.FromMilliseconds(retryAfter) });
         harness.Put();
-        Assert.Equal([0, 2_050], harness.AttemptMilliseconds);
+        Assert.Equal([0, returnsAt], harness.AttemptMilliseconds);
     }
 
     [Fact]
