@@ -3,15 +3,13 @@ using DynamoKv.Benchmarks.Processes;
 namespace DynamoKv.Benchmarks.Serving.Overload;
 
 /// <summary>
-/// Offers five durable nodes 1, 3 and 10 times the load that saturates them. Another build runs afterward with the
+/// Offers durable nodes 1, 3 and 10 times the load that saturates them. Another build runs afterward with the
 /// same numbers of connections, and only this build gets verdicts.
 /// </summary>
 internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options, ClusterWarmUp warmUp)
 {
-    private const int NodeCount = 5;
-
     // By default, a node closes the connections above 1,000, so their requests would never reach it.
-    private const string ConnectionLimit = "--DynamoKv:Limits:MaxConnections=4000";
+    private const string ConnectionLimit = "--DynamoKv:Limits:MaxConnections=5000";
 
     private static readonly TimeSpan MaxSearchStep = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxRecovery = TimeSpan.FromSeconds(15);
@@ -22,6 +20,8 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options,
 
     public static IReadOnlyList<string> WorkloadNames { get; } =
         [.. ClusterLoads.All.Select(load => load.Name), OverloadLedger.Name];
+
+    public int NodeCount { get; init; } = 5;
 
     public async Task RunAsync(ComparisonTable table, string folder)
     {
@@ -40,7 +40,7 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options,
 
         if (options.ChartPath is { } path)
         {
-            await File.WriteAllTextAsync(path, OverloadChart.Render(curves, otherCurves));
+            await File.WriteAllTextAsync(path, OverloadChart.Render(curves, otherCurves, NodeCount));
         }
 
         table.StartNewTable();

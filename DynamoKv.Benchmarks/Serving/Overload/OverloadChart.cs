@@ -19,10 +19,11 @@ internal static class OverloadChart
     private const string Dashes = " stroke-dasharray=\"5 4\"";
 
     /// <summary>Draws the curves with the fewest cores. The curves of the other build are dashed.</summary>
-    public static string Render(IReadOnlyList<OverloadCurve> curves, IReadOnlyList<OverloadCurve> otherCurves)
+    public static string Render(
+        IReadOnlyList<OverloadCurve> curves, IReadOnlyList<OverloadCurve> otherCurves, int nodeCount)
     {
         var cores = curves.Min(curve => curve.Cores);
-        var title = $"Successful against offered load (five nodes on {OverloadCurve.DescribeCores(cores)})";
+        var title = $"Successful against offered load ({nodeCount} nodes on {OverloadCurve.DescribeCores(cores)})";
         var svg = new List<string>
         {
             $"<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{Width}\" height=\"{Height}\" "
