@@ -76,10 +76,19 @@ internal sealed class LocalNodeClient(
         }
         else if (!limiter.TryAcquire(lane, weight))
         {
+            cancellation.ThrowIfCancellationRequested();
             var arrivedAt = limiter.Now;
-            if (await WaitAsync(request, lane, bytes, cancellation) is not { } granted)
+
+            // A traced request must start in its caller's context, which holds the parent activity.
+            var queued = OperationTracing.IsEnabled ? null : new QueuedRequest(host, limiter, request, lane);
+            if (await WaitAsync(request, lane, bytes, queued, cancellation) is not { } granted)
             {
                 return Refuse(request, limiter.Now - arrivedAt);
+            }
+
+            if (queued is not null)
+            {
+                return await queued.Response;
             }
 
             weight = granted;
@@ -97,11 +106,15 @@ internal sealed class LocalNodeClient(
 
     // A write that starts late could replace a newer one, so a request waits at most for its timeout. Refusing a large
     // put makes its client upload it again, so the node's default timeout does not apply to its wait.
-    private Task<int?> WaitAsync(ClientRequest request, WorkLane lane, int bytes, CancellationToken cancellation)
+    private Task<int?> WaitAsync(
+        ClientRequest request, WorkLane lane, int bytes, QueuedRequest? queued, CancellationToken cancellation)
     {
         var isLargePut = lane == WorkLane.LargePut;
         var work = new WaitingWork(
-            lane, () => WorkWeights.FromBytes(limiter.Weights.EstimateBytes(request)), isLargePut ? bytes : 0);
+            lane, () => WorkWeights.FromBytes(limiter.Weights.EstimateBytes(request)), isLargePut ? bytes : 0)
+        {
+            Start = queued is null ? null : queued.Start,
+        };
         var defaultTimeout = isLargePut ? Timeout.InfiniteTimeSpan : host.Options.RequestTimeout;
         var maxWait = _firstResponse is null ? maxFirstWait : null;
         return limiter.WaitAsync(work, maxWait ?? request.Options.Timeout ?? defaultTimeout, cancellation);
@@ -117,8 +130,7 @@ internal sealed class LocalNodeClient(
             cancellation.ThrowIfCancellationRequested();
             return request with { Operation = operation };
         });
-        var readsFirst = request is ClientRequest.Delete { Context: null } or ClientRequest.Put { OnlyIfAbsent: true };
-        limiter.RecordResponse(request.Key, startedAt, response, readsFirst, lane);
+        limiter.RecordResponse(request, startedAt, response, lane);
         return response;
     }
 

@@ -113,7 +113,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
             ? Task.CompletedTask
             : WaitAsync(new WaitingWork(WorkLane.Stream, () => weight, 0), Timeout.InfiniteTimeSpan, cancellation);
 
-    /// <summary>Waits for capacity. Returns the weight to release, or null if the work is refused.</summary>
+    /// <summary>Waits for capacity. Returns the granted weight, or null if the work is refused.</summary>
     /// <exception cref="NodeBusyException">The queue of large puts is full.</exception>
     public async Task<int?> WaitAsync(WaitingWork work, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -131,8 +131,8 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         }
 
         // On a busy machine, this thread can resume long after the work was granted its turn.
-        var isLate = Now - work.ArrivedAt > work.Timeout;
-        if (granted is not null && !isLate && !cancellation.IsCancellationRequested)
+        var hasStarted = work.Start is not null;
+        if (granted is not null && (hasStarted || !(work.IsLate(Now) || cancellation.IsCancellationRequested)))
         {
             return granted;
         }
@@ -183,6 +183,13 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
                 _limit.RecordTimeout(startedAt, now, _queue.InFlight);
             }
         }
+    }
+
+    /// <summary>Learns from the response to a single request, before the request's capacity is released.</summary>
+    public void RecordResponse(ClientRequest request, TimeSpan startedAt, ClientResponse response, WorkLane lane)
+    {
+        var readsFirst = request is ClientRequest.Delete { Context: null } or ClientRequest.Put { OnlyIfAbsent: true };
+        RecordResponse(request.Key, startedAt, response, readsFirst, lane);
     }
 
     private bool TryEnqueue(WaitingWork work)
@@ -287,7 +294,14 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     {
         var weight = work.Weight;
         _queue.TryRemove(work);
+        if (work.IsLate(Now))
+        {
+            work.SetResult(null); // Its timer is still waiting for the thread pool.
+            return;
+        }
+
         Start(work.Lane, weight);
+        work.Start?.Invoke(weight);
         work.SetResult(weight);
     }
 

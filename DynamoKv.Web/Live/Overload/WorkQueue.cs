@@ -27,6 +27,12 @@ internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
 
     public int Bytes => bytes;
 
+    /// <summary>
+    /// Starts the work on the thread that grants it the weight, which the work must later release itself. It runs
+    /// under the limiter's lock, so it must not block or throw. If null, the caller starts the work when it resumes.
+    /// </summary>
+    public Action<int>? Start { get; init; }
+
     public TimeSpan ArrivedAt { get; set; }
 
     /// <summary>The longest time that the work may wait.</summary>
@@ -37,6 +43,8 @@ internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
 
     /// <summary>The position in the queue, or null if the work no longer waits.</summary>
     public LinkedListNode<WaitingWork>? Position { get; set; }
+
+    public bool IsLate(TimeSpan now) => now - ArrivedAt > Timeout;
 }
 
 /// <summary>

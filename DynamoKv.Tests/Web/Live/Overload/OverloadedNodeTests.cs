@@ -159,6 +159,25 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
         Assert.IsType<ClientResponse.Written>(await put);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_put_that_has_waited_releases_its_capacity_when_it_ends(bool fails)
+    {
+        var client = _server.Cluster[LiveClusterHarness.N2].GetClient(null);
+        var request = LiveClusterHarness.Put($"waited-{fails}", "v");
+        var put = client.SubmitAsync(request, TestContext.Current.CancellationToken);
+        Assert.Equal(1, _limiter.Status.WaitingRequests);
+        var failure = fails ? new NodeBusyException("The node is busy.") : null;
+        _server.Cluster.GetHost(LiveClusterHarness.N2).NextRequestFailure = failure;
+
+        ReleaseCapacity();
+
+        Assert.Same(failure, await Record.ExceptionAsync(() => put));
+        Assert.Equal(0, _limiter.Status.InFlight);
+        Assert.Equal(fails ? 404 : 200, (await _server.GetAsync($"{Data}/waited-{fails}")).Status);
+    }
+
     private void ReleaseCapacity(WorkLane? except = null)
     {
         foreach (var lane in _fullLanes.Where(lane => lane != except).ToList())

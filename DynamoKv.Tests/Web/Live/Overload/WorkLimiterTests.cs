@@ -71,6 +71,47 @@ public sealed class WorkLimiterTests
     }
 
     [Fact]
+    public async Task Work_that_starts_itself_does_so_within_the_release_and_cannot_be_canceled_afterward()
+    {
+        using var disconnect = new CancellationTokenSource();
+        var started = new List<int>();
+        _limiter.AcquireImmediately(WorkLane.Small, Limit);
+        var work = new WaitingWork(WorkLane.Small, () => 2, 0) { Start = Start };
+        var waiting = _limiter.WaitAsync(work, ShortTimeout, disconnect.Token);
+
+        _limiter.Release(WorkLane.Small, Limit);
+
+        Assert.Equal([2], started);
+        Assert.Equal(2, await waiting);
+        Assert.Equal(new WorkLimiterStatus(Limit, 2, 0, 0, 0, false), _limiter.Status);
+
+        void Start(int weight)
+        {
+            started.Add(weight);
+            disconnect.Cancel();
+        }
+    }
+
+    [Fact]
+    public async Task Work_whose_timer_is_overdue_is_refused_and_passes_its_turn_on()
+    {
+        var started = new List<string>();
+        var cancellation = TestContext.Current.CancellationToken;
+        _limiter.AcquireImmediately(WorkLane.Small, Limit);
+        var late = new WaitingWork(WorkLane.Small, () => 1, 0) { Start = _ => started.Add("late") };
+        var next = new WaitingWork(WorkLane.Small, () => 1, 0) { Start = _ => started.Add("next") };
+        Task<int?>[] waiting =
+            [.. new[] { late, next }.Select(one => _limiter.WaitAsync(one, ShortTimeout, cancellation))];
+        late.ArrivedAt -= 2 * ShortTimeout;
+
+        _limiter.Release(WorkLane.Small, Limit);
+
+        Assert.Equal(["next"], started);
+        Assert.Equal([null, 1], await Task.WhenAll(waiting));
+        Assert.Equal(new WorkLimiterStatus(Limit, 1, 0, 0, Refusals: 1, IsRefusing: true), _limiter.Status);
+    }
+
+    [Fact]
     [Limit("Queued puts of 16 KiB or more")]
     public async Task Large_puts_wait_without_a_timeout_until_256_MiB_are_queued()
     {
