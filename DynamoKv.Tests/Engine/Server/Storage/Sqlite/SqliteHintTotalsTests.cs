@@ -29,7 +29,7 @@ public sealed class SqliteHintTotalsTests : SqliteStoreTestBase
     [Fact]
     public void A_commit_on_a_full_disk_restores_the_totals_of_the_previous_commit()
     {
-        using var store = OpenStore(new() { MaxPages = 1_000 });
+        using var store = OpenStore();
         CommitHints(store, 3);
         var committed = store.HintTargets;
         ChangeEveryTarget(store);
