@@ -61,12 +61,13 @@ internal sealed class ClusterLoadGenerator(RealCluster cluster, ClusterLoad load
     {
         while (watch.Elapsed < end)
         {
-            if (await connection.SendAsync(Interlocked.Increment(ref _requestNumber), watch) is not { } wait)
+            var number = Interlocked.Increment(ref _requestNumber);
+            if (await connection.SendAsync(number, watch) is not { } wait)
             {
                 continue;
             }
 
-            var delay = wait * (1 + Random.Shared.NextDouble());
+            var delay = wait * (1 + new DeterministicRandom((ulong)number).NextDouble());
             if (watch.Elapsed + delay >= end)
             {
                 return;
