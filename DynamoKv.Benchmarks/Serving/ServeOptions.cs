@@ -55,6 +55,7 @@ public sealed record ServeOptions
           --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
           --nodes A,B      Cluster sizes for scaling, which all stay up (default: 3,9,3x3). 3x3 is three clusters of
                            three nodes of this build, which are loaded at once and compared with one cluster of nine.
+                           For overload, one size (default: 5).
           --minutes N      Duration of soak, which checks that resources level off (default: {DefaultSoakMinutes})
         """;
 
@@ -92,7 +93,11 @@ public sealed record ServeOptions
 
     public string? ChartPath { get; private init; }
 
-    public IReadOnlyList<ScalingLayout> Layouts { get; private init; } = [new(1, 3), new(1, 9), new(3, 3)];
+    public IReadOnlyList<ScalingLayout> Layouts => ChosenLayouts ?? [new(1, 3), new(1, 9), new(3, 3)];
+
+    public int OverloadNodes => ChosenLayouts?[0].Size ?? 5;
+
+    private IReadOnlyList<ScalingLayout>? ChosenLayouts { get; init; }
 
     /// <summary>True if the nodes of scaling use TLS between them.</summary>
     public bool UsesTls { get; private init; }
@@ -144,7 +149,7 @@ public sealed record ServeOptions
         options.RequirePart(arguments, "--per-node", ScalingBenchmark.Name);
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
-        options.RequirePart(arguments, "--nodes", ScalingBenchmark.Name);
+        options.RequirePart(arguments, "--nodes", "overload", ScalingBenchmark.Name);
         options.RequirePart(arguments, "--tls", ScalingBenchmark.Name);
         options.RequirePart(arguments, "--minutes", SoakPart);
         if (parts.Contains(SoakPart)
@@ -157,6 +162,11 @@ public sealed record ServeOptions
         {
             throw new FormatException(
                 $"{options.Parts[0]} times each operation once, so it has no rounds. Shorten it with --keys.");
+        }
+
+        if (options.Parts.Contains("overload") && options.ChosenLayouts is not (null or [{ IsSplit: false }]))
+        {
+            throw new FormatException("overload measures one cluster, so --nodes takes one size, such as 9.");
         }
 
         if (options.FindConflict() is { } conflict)
@@ -191,7 +201,7 @@ public sealed record ServeOptions
             "--per-node" => this with { ConnectionsPerNode = TakeNumber(1, SaturationSearch.MaxConnections) },
             "--minutes" => this with { SoakMinutes = TakeNumber(1, MaxSoakMinutes) },
             "--chart" => this with { ChartPath = TakeValue() },
-            "--nodes" => this with { Layouts = [.. TakeList().Select(ParseLayout).Distinct()] },
+            "--nodes" => this with { ChosenLayouts = [.. TakeList().Select(ParseLayout).Distinct()] },
             "--tls" => this with { UsesTls = true },
             _ => throw new FormatException($"Unknown option '{option}'."),
         };

@@ -21,7 +21,7 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options,
     public static IReadOnlyList<string> WorkloadNames { get; } =
         [.. ClusterLoads.All.Select(load => load.Name), OverloadLedger.Name];
 
-    public int NodeCount { get; init; } = 5;
+    private int NodeCount => options.OverloadNodes;
 
     public async Task RunAsync(ComparisonTable table, string folder)
     {

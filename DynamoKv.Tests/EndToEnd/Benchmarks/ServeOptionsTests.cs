@@ -121,6 +121,7 @@ public sealed class ServeOptionsTests
     [InlineData("scaling --nodes 3x2", "--nodes requires a whole number")]
     [InlineData("large --tls", "--tls applies only to scaling")]
     [InlineData("scaling --chart load.svg", "--chart applies only to overload")]
+    [InlineData("overload --nodes 3,9", "takes one size")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
     [InlineData("overload --workloads ledger --chart load.svg", "do not apply to the ledger")]
     [InlineData("overload --against a.dll,b.dll --chart load.svg", "only one other build")]
