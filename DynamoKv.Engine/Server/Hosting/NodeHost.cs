@@ -98,6 +98,9 @@ internal sealed class NodeHost : INodeHost, IDisposable
         init => _membershipPublisher.Guard = value;
     }
 
+    /// <summary>True if the event loop has nothing to do until it is woken.</summary>
+    internal bool IsAsleep => _inbox.Queue.IsReaderAsleep;
+
     private long RequestTimestamp => Watch is null ? 0 : _time.GetTimestamp();
 
     /// <summary>

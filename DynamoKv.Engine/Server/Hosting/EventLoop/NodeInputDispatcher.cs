@@ -140,7 +140,8 @@ internal sealed class NodeInputDispatcher
             return 0;
         }
 
-        var until = OldestInputAt is not { } oldest ? _batchAt : oldest < previousBatchAt ? oldest : previousBatchAt;
+        var oldest = OldestInputAt ?? _batchAt;
+        var until = _inbox.Queue.HasFrames && previousBatchAt < oldest ? previousBatchAt : oldest;
         var count = 0;
         for (; count < (_batch.Length + 1) / 2 && incarnation.Timers.DequeueIfDue(until) is { } timer; count++)
         {

@@ -19,6 +19,10 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
 
     public int Count => Volatile.Read(ref _messageCount) + Volatile.Read(ref _workItemCount);
 
+    public bool HasFrames => Volatile.Read(ref _frameBytes) > 0;
+
+    public bool IsReaderAsleep => _reader is { IsArmed: true };
+
     /// <summary>The arrival timestamp of the oldest input, or null if the queue is empty.</summary>
     public long? OldestArrivalTimestamp
     {

@@ -14,6 +14,8 @@ internal sealed class SocketPoller : IDisposable
     private readonly List<Socket> _readable = [], _writable = [], _failed = [];
     private bool _isArmed;
 
+    public bool IsArmed => Volatile.Read(ref _isArmed);
+
     /// <summary>Lets <see cref="Wake"/> interrupt the next poll. A thread that is awake is not signaled.</summary>
     public void Arm() => Interlocked.Exchange(ref _isArmed, true);
 

@@ -79,9 +79,11 @@ public sealed class HostTimeTests
     }
 
     [Theory]
-    [InlineData(999, typeof(ClientResponse.Written))]
-    [InlineData(1_001, typeof(ClientResponse.TimedOut))]
-    public async Task A_slow_commit_does_not_time_out_an_acknowledgement_that_arrived_in_time(int milliseconds, Type outcome)
+    [InlineData(999, false, typeof(ClientResponse.Written))]
+    [InlineData(1_001, false, typeof(ClientResponse.TimedOut))]
+    [InlineData(1_001, true, typeof(ClientResponse.Written))] // It may have waited in its socket during the commit.
+    public async Task A_slow_commit_does_not_time_out_an_acknowledgement_that_arrived_in_time(
+        int milliseconds, bool isFromLink, Type outcome)
     {
         using var faults = new StoreFaultInjector();
         using var stores = new FaultInjectingStoreFactory(new MemoryStoreFactory(), faults);
@@ -99,7 +101,10 @@ public sealed class HostTimeTests
         await faults.WaitForBlockedCommitAsync();
 
         _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
-        host.TryReceive(Node2, new Message.ReplicaPutAcknowledged(operation));
+        var acknowledged = new Message.ReplicaPutAcknowledged(operation);
+        Assert.True(isFromLink
+            ? host.Receive(Node2, new MessageListFrame(acknowledged)) == 0
+            : host.TryReceive(Node2, acknowledged));
         _time.Advance(TimeSpan.FromSeconds(5));
         faults.UnblockCommits();
 

@@ -35,7 +35,7 @@ public sealed class NodeThreadTests
     {
         using var stores = new MemoryStoreFactory();
         using var host = CreateHost(stores, TwoReplicaOptions, WithFounders(Node1, Node2), time: _time);
-        var (_, put, _) = await StartUnacknowledgedPutAsync(host);
+        var (put, _) = await StartUnacknowledgedPutAsync(host);
 
         _time.Advance(TwoReplicaOptions.RequestTimeout);
 
@@ -49,9 +49,9 @@ public sealed class NodeThreadTests
         using var stores = new MemoryStoreFactory();
         var options = WithFounders(Node1, Node2) with { StopWithin = TimeSpan.FromMilliseconds(1) };
         using var host = CreateHost(stores, TwoReplicaOptions, options, time: _time);
-        var (thread, put, operation) = await StartUnacknowledgedPutAsync(host);
+        var (put, operation) = await StartUnacknowledgedPutAsync(host);
         var stopped = host.StopAsync();
-        await WaitUntilAsleepAsync(thread, options.StopWithin);
+        await WaitUntilAsleepAsync(host, options.StopWithin);
 
         host.TryReceive(Node2, new Message.ReplicaPutAcknowledged(operation));
 
@@ -59,27 +59,27 @@ public sealed class NodeThreadTests
         await WithTimeout(stopped);
     }
 
-    private async Task<(Thread, Task<ClientResponse>, OperationId)> StartUnacknowledgedPutAsync(NodeHost host)
+    private async Task<(Task<ClientResponse>, OperationId)> StartUnacknowledgedPutAsync(NodeHost host)
     {
         var sent = new TaskCompletionSource<OperationId>(TaskCreationOptions.RunContinuationsAsynchronously);
         _network.Interceptor = message => message is Message.ReplicaPut copy && sent.TrySetResult(copy.Operation);
-        var thread = await StartAndWaitUntilAsleepAsync(host);
+        await StartAndWaitUntilAsleepAsync(host);
         var put = host.PutAsync("cart", "milk");
         var operation = await WithTimeout(sent.Task);
-        await WaitUntilAsleepAsync(thread, TwoReplicaOptions.RequestTimeout);
-        return (thread, put, operation);
+        await WaitUntilAsleepAsync(host, TwoReplicaOptions.RequestTimeout);
+        return (put, operation);
     }
 
     private async Task<Thread> StartAndWaitUntilAsleepAsync(NodeHost host)
     {
         await WithTimeout(host.StartAsync(_network.Connect(host)));
         var thread = await WithTimeout(host.LookAsync(_ => Thread.CurrentThread, CancellationToken.None));
-        await WaitUntilAsleepAsync(thread, TimeSpan.MaxValue);
+        await WaitUntilAsleepAsync(host, TimeSpan.MaxValue);
         return thread;
     }
 
-    private Task WaitUntilAsleepAsync(Thread thread, TimeSpan maxTimerDelay) =>
+    private Task WaitUntilAsleepAsync(NodeHost host, TimeSpan maxTimerDelay) =>
         WaitUntilAsync(
-            () => _time.TimeUntilNextTimer <= maxTimerDelay && thread.ThreadState.HasFlag(ThreadState.WaitSleepJoin),
+            () => _time.TimeUntilNextTimer <= maxTimerDelay && host.IsAsleep,
             "the node's thread is asleep with its timer set");
 }

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Engine.Networking;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting;
@@ -60,17 +59,8 @@ public sealed class WriteTimestampTests
                 Array.ForEach(forwarded, message => host.TryReceive(Node2, message));
                 break;
             default:
-                host.Receive(Node2, new ForwardedPutFrame(forwarded));
+                host.Receive(Node2, new MessageListFrame(forwarded));
                 break;
         }
-    }
-
-    private sealed class ForwardedPutFrame(Message[] messages) : IReceivedMessages
-    {
-        public int Count => messages.Length;
-
-        public int Bytes => 100;
-
-        public void Read(Action<Message> take) => Array.ForEach(messages, take);
     }
 }

@@ -5,6 +5,7 @@ using DynamoKv.Engine.Networking.Links;
 using DynamoKv.Engine.Networking.Sockets;
 using DynamoKv.Engine.Networking.Wire;
 using Grpc.Core;
+using Grpc.Net.Client;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
@@ -18,7 +19,7 @@ internal sealed class RawFrameClient : IDisposable
 
     /// <summary>Starts a gRPC call without TLS.</summary>
     public RawFrameClient(string address)
-        : this(address, new GrpcCall(TransportTestNode.CreateOptions("raw")), null)
+        : this(address, new UnlimitedCall(GrpcChannel.ForAddress(address)), null)
     {
     }
 
@@ -101,5 +102,15 @@ internal sealed class RawFrameClient : IDisposable
         _peerCall.Dispose();
         _ = _context?.Standby.DisposeAsync().AsTask();
         _writeCancellation.Dispose();
+    }
+
+    /// <summary>Unlike a node's call, this one can send an oversized frame.</summary>
+    private sealed class UnlimitedCall(GrpcChannel channel) : IPeerCall
+    {
+        public Task<AsyncDuplexStreamingCall<WireFrame, WireFrame>> OpenAsync(
+            string address, Action onCertificate, CancellationToken cancellation) => Task.FromResult(
+            channel.CreateCallInvoker().AsyncDuplexStreamingCall(NodeGrpcService.ConverseMethod, null, default));
+
+        public void Dispose() => channel.Dispose();
     }
 }
