@@ -15,12 +15,14 @@ internal sealed class ClusterLoadGenerator(RealCluster cluster, ClusterLoad load
     private long _requestNumber;
 
     /// <summary>Opens the connections, starts requests for the duration, and waits for every response.</summary>
-    public async Task<ClusterLoadResult> RunAsync(int connectionCount, TimeSpan duration)
+    /// <param name="onStart">Called when all connections are open.</param>
+    public async Task<ClusterLoadResult> RunAsync(int connectionCount, TimeSpan duration, Action? onStart = null)
     {
         var connections = Enumerable.Range(0, connectionCount).Select(CreateConnection).ToList();
         try
         {
             await Parallel.ForEachAsync(connections, Connecting, (connection, _) => connection.OpenAsync());
+            onStart?.Invoke();
             var watch = Stopwatch.StartNew();
             await Task.WhenAll(connections.Select(one => Task.Run(() => SendUntilAsync(one, watch, duration))));
             return ClusterLoadResult.Of(connections, duration);
