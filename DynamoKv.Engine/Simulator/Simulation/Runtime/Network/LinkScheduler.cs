@@ -10,7 +10,7 @@ namespace DynamoKv.Engine.Simulation.Runtime.Network;
 internal sealed class LinkScheduler(SimulationWorld world) : IScheduledTask
 {
     private static readonly TimeSpan RetransmitAfter = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan CloseAfter = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan CloseAfter = TimeSpan.FromSeconds(6); // As a real link does.
 
     public BandwidthTable Bandwidths { get; } = new(world.Nodes, world.Scenario.Network.Bandwidth);
 
