@@ -5,7 +5,7 @@ public closed partial record Message
 {
     /// <summary>
     /// Forwards the requests that entered a node together and have the same coordinator. Each acts as a
-    /// <see cref="ForwardedRequest"/>, and gets its own response. Only the entry node sends this message.
+    /// <see cref="ForwardedRequest"/>, and gets its own response. Only entry nodes of 0.13.0 send it.
     /// </summary>
     /// <param name="Operation">The first request's operation ID.</param>
     public sealed record ForwardedBatch(

@@ -7,7 +7,6 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
 {
     private readonly Dictionary<OperationId, PendingForward> _pendingRequests = [];
     private readonly SharedTimeouts _sharedTimeouts = new();
-    private readonly ForwardBatcher _batcher = new(scope);
 
     public int PendingCount => _pendingRequests.Count;
 
@@ -29,11 +28,7 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
         }
 
         _pendingRequests.Add(id, new PendingForward(request, primaries, coordinator, scope.Now, []));
-        if (!(isInBatch && _batcher.TryAdd(request, coordinator)))
-        {
-            scope.Outbox.Send(coordinator, new Message.ForwardedRequest(id, request, scope.Now));
-        }
-
+        scope.Outbox.Send(coordinator, new Message.ForwardedRequest(id, request, scope.Now));
         if (!(isInBatch && request.Options.Timeout is null && _sharedTimeouts.TryShare(id)))
         {
             var timeout = scope.Options.GetTimeout(request.Options) + scope.Options.ForwardGrace;
@@ -41,11 +36,7 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
         }
     }
 
-    public void EndBatch()
-    {
-        _batcher.Send();
-        _sharedTimeouts.EndStep();
-    }
+    public void EndBatch() => _sharedTimeouts.EndStep();
 
     public void Handle(Message.ForwardedResponse message)
     {

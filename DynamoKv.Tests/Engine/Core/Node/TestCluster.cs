@@ -107,8 +107,7 @@ internal sealed class TestCluster : IDisposable
         InFlightMessages.RemoveAll(waiting.Contains);
         foreach (var messages in waiting.GroupBy(sent => sent.Receiver, sent => sent.Message))
         {
-            var requests = messages.SelectMany(IEnumerable<Message.ForwardedRequest> (message) =>
-                message is Message.ForwardedBatch batch ? batch.Unpack().ToArray() : [(Message.ForwardedRequest)message]);
+            var requests = messages.Cast<Message.ForwardedRequest>();
             Step(messages.Key, NodeInput.RequestsReceived(new RequestBatch([]) { Forwarded = [.. requests] }));
         }
 

@@ -38,11 +38,6 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             _deferredForwardedRequests.Add(forwarded);
             RecordDeferral(queued);
         }
-        else if (batchesRequests && queued.Input.What is Message.ForwardedBatch batch)
-        {
-            _deferredForwardedRequests.AddRange(batch.Unpack().AsSpan());
-            RecordDeferral(queued);
-        }
         else if (batchesRequests && queued.Input.What is Message message && node.ShouldBatch(message))
         {
             var response = new BatchedReadResponse(message);

@@ -22,14 +22,6 @@ internal sealed class ReplicaRequestTracker(SimulationWorld world)
 
     public void OnSent(int sender, int replica, Message message)
     {
-        if (message is Message.ForwardedBatch batch)
-        {
-            foreach (var forwarded in batch.Unpack())
-            {
-                OnSent(sender, replica, forwarded);
-            }
-        }
-
         (RequestKind Kind, int Count) request = message switch
         {
             Message.ReplicaGet => (RequestKind.Read, 1),

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 /// <summary>
 /// A node's request queue. Requests are served one at a time, even if their clients have given up. A batch of
-/// background rows or forwarded requests takes one place in the queue, and is served without interruption. Service
+/// background rows takes one place in the queue, and is served without interruption. Service
 /// times come from dedicated random streams. If capacity is unlimited, a slow node delays each request separately,
 /// unless slow nodes queue.
 /// </summary>
@@ -163,7 +163,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         while (_currentRequest is null && !process.IsPaused && _queue.TryDequeue(out var next))
         {
             _remainingRows = CountChargedRows(next.Input.What);
-            Serve(next, _remainingRows > 0 ? SampleNextRow() : SampleServiceTime(next.Input.What));
+            Serve(next, _remainingRows > 0 ? SampleNextRow() : SampleServiceTime());
         }
     }
 
@@ -204,10 +204,6 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
         return time;
     }
-
-    private TimeSpan SampleServiceTime(object? input) => input is Message.ForwardedBatch batch
-        ? batch.Requests.Aggregate(TimeSpan.Zero, (sum, _) => sum + SampleServiceTime())
-        : SampleServiceTime();
 
     private TimeSpan SampleServiceTime() => DrawServiceTime(_random);
 

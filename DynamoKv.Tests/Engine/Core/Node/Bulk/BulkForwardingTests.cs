@@ -1,14 +1,12 @@
-using DynamoKv.Engine.Node.Routing;
-
 namespace DynamoKv.Tests.Node.Bulk;
 
-/// <summary>Tests that forwarded writes share messages on their way to the coordinator and to the replicas.</summary>
+/// <summary>Tests that forwarded writes share messages on their way to the replicas.</summary>
 public sealed class BulkForwardingTests
 {
     private static readonly NodeId A = new("A");
 
     [Fact]
-    public void A_batch_is_forwarded_in_one_message_per_coordinator()
+    public void Each_request_of_a_batch_is_forwarded_to_its_coordinator()
     {
         using var cluster = new TestCluster(5);
         var keys = Enumerable.Range(0, 100).Select(number => $"k{number}")
@@ -16,52 +14,28 @@ public sealed class BulkForwardingTests
 
         var puts = cluster.SubmitBatch(A, keys.Select(key => Put(key)));
 
-        Assert.Equal(cluster.NodeIds.Remove(A), cluster.InFlightMessages.Select(sent => sent.Receiver).Order());
+        Assert.Equal(
+            puts,
+            cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedRequest>(sent.Message).Operation));
         cluster.Deliver();
         Assert.Equal(
             keys.Select(key => cluster.GetReplicas(key)[0]),
             puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Responses[put]).Coordinator));
     }
 
-    [Theory]
-    [InlineData(1, ForwardBatcher.MaxRequests)]
-    [InlineData(ForwardBatcher.MaxBytes / 4, 4)]
-    public void A_forwarded_batch_is_limited_by_request_count_and_size(int bytes, int limit)
-    {
-        using var cluster = new TestCluster(5);
-
-        cluster.SubmitBatch(
-            cluster.GetNonReplica("cart"), Enumerable.Repeat(Put("cart", new string('v', bytes)), limit + 2));
-
-        Assert.Equal(
-            [limit, 2],
-            cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedBatch>(sent.Message).Requests.Length));
-    }
-
     [Fact]
-    public void Each_request_of_a_late_batch_expires_at_its_own_deadline()
+    public void Each_request_of_a_late_batch_from_the_last_release_expires_at_its_own_deadline()
     {
         using var cluster = new TestCluster(5);
+        var (entry, coordinator) = (cluster.GetNonReplica("cart"), cluster.GetReplicas("cart")[0]);
         var moment = TimeSpan.FromMilliseconds(100);
-        var brief = Put("cart", "eggs") with { Options = new RequestOptions(Timeout: moment) };
-        cluster.SubmitBatch(cluster.GetNonReplica("cart"), [Put("cart", "milk"), brief]);
-        var (_, coordinator, _) = Assert.Single(cluster.InFlightMessages);
+        var patient = Put("cart", "milk") with { Operation = new(entry, 1) };
+        var brief = Put("cart", "eggs") with { Operation = new(entry, 2), Options = new RequestOptions(Timeout: moment) };
+        var batch = new Message.ForwardedBatch(patient.Operation, [patient, brief], cluster.Now);
 
-        cluster.AdvanceTime(moment).Deliver();
+        cluster.AdvanceTime(moment).Step(coordinator, NodeInput.MessageReceived(entry, batch));
 
         Assert.Equal("milk", Assert.Single(cluster.GetStoredVersions(coordinator, "cart").Siblings).ValueAsText());
-    }
-
-    [Fact]
-    public void A_disconnected_coordinator_gets_single_requests()
-    {
-        using var cluster = new TestCluster(5);
-        cluster.DisconnectedNodes.Add(cluster.GetReplicas("cart")[0]);
-
-        var puts = cluster.SubmitBatch(cluster.GetNonReplica("cart"), [Put("cart"), Put("cart")]);
-
-        Assert.Equal(
-            puts, cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedRequest>(sent.Message).Operation));
     }
 
     [Fact]

@@ -13,13 +13,12 @@ public sealed class BulkPutSwarmTests
     {
         var failures = new List<string>();
         var responses = new List<Message.BulkPutAnswered>();
-        var (matches, escaped, forwarded, mixed) = (0, 0, 0, 0);
+        var (matches, escaped, mixed) = (0, 0, 0);
         for (var seed = 1UL; seed <= SeedCount; seed++)
         {
             var outcome = SwarmKind.BulkWrites.RunSeed(seed, SwarmProfile.Mixed);
             var sent = outcome.Log.Select(entry => entry.What).OfType<WorldEvent.MessageSent>();
             responses.AddRange(sent.Select(one => one.Message).OfType<Message.BulkPutAnswered>());
-            forwarded += sent.Count(one => one.Message is Message.ForwardedBatch);
             mixed += sent.Count(one => one.Message is Message.BulkPut put && put.Rows.Any(row => row.Entry is not null));
             matches += sent.Count(one => one.Message is Message.ReplicaGetMatched);
             var crashEvents = outcome.Log.Where(entry => entry.What is WorldEvent.NodeCrashed { Loss: CrashLoss.Unsynced }).Select(entry => entry.Number).ToHashSet();
@@ -34,7 +33,6 @@ public sealed class BulkPutSwarmTests
         Assert.True(responses.Count > SeedCount * 20, $"Only {responses.Count} bulk puts were answered.");
         Assert.True(matches > SeedCount * 20, $"Only {matches} gets were answered by a digest.");
         Assert.True(escaped > SeedCount / 2, $"Only {escaped} writes were sent ahead of a commit that was lost.");
-        Assert.True(forwarded > SeedCount, $"Only {forwarded} batches were forwarded.");
         Assert.True(mixed > SeedCount, $"Only {mixed} bulk puts mixed entry nodes.");
         var reasons = responses.SelectMany(response => response.Refused).Select(row => row.Reason).Distinct().Order();
         Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
