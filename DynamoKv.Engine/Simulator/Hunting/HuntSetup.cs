@@ -169,7 +169,7 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             yield return "Every run used the 'fixed' placement of the keys instead of 'per_seed'.";
         }
 
-        if (file.PreloadsKeys)
+        if (file.StatesPreload)
         {
             yield return "'workload.keys.preload' was ignored, so every run started with empty nodes.";
         }

@@ -1,5 +1,7 @@
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 
 namespace DynamoKv.Engine.Scenarios;
@@ -14,8 +16,17 @@ internal sealed record DefaultedField(
     string Path, string Basic, ImmutableArray<string> Causes, Func<ScenarioFile, string?> Format,
     Func<ScenarioFile, bool> IsRelevant, Func<ScenarioFile, bool, ScenarioFile> Reset)
 {
-    public const string Fixed = "fixed", PerSeed = "per_seed", Free = "free";
+    public const string Fixed = "fixed", PerSeed = "per_seed", Free = "free", Unlimited = "unlimited";
     public const string ServiceTime = "cluster.service.time", RetryPolicy = "workload.retry.policy";
+
+    /// <summary>The default of "network.bandwidth" in bytes per second, which is 1 Gbit/s.</summary>
+    public const long UsualBandwidth = 125_000_000;
+
+    /// <summary>The most rows that are preloaded by default.</summary>
+    public const int MaxDefaultRows = 30_000;
+
+    /// <summary>How many rows a real node copies in the time of one put.</summary>
+    private const int RowsPerRequest = 9;
 
     /// <summary>The basic defaults of "workload.retry".</summary>
     public static ClientRetry BasicRetry { get; } =
@@ -31,6 +42,28 @@ internal sealed record DefaultedField(
             IsPlacedPerSeed = isProduction && file is { Workload.Script.IsEmpty: true, ManualActions.IsEmpty: true },
         }));
 
+    public static DefaultedField Preload { get; } = new(
+        "workload.keys.preload", "false",
+        [
+            "workload.script", "by_hand", "workload.keys.count", "workload.keys.names", "workload.put",
+            "cluster.quorum.n",
+        ],
+        file => file.Workload is null ? null : file.PreloadsKeys ? "true" : "false",
+        file => file.Workload is { Clients: > 0 },
+        (file, isProduction) => file.WithKeys(keys => keys with { IsPreloaded = isProduction && SuitsPreload(file) }));
+
+    public static DefaultedField Bandwidth { get; } = new(
+        "network.bandwidth", Unlimited, [],
+        file => file.Network.Options.Bandwidth is { } rate ? ByteRateText.Format(rate) : Unlimited,
+        _ => true,
+        (file, isProduction) => file with
+        {
+            Network = file.Network with
+            {
+                Options = file.Network.Options with { Bandwidth = isProduction ? UsualBandwidth : null },
+            },
+        });
+
     public static DefaultedField RecoveryCost { get; } = new(
         "cluster.service.background", Free, [ServiceTime],
         file => file.Cluster.Service is not { } service ? null
@@ -39,7 +72,10 @@ internal sealed record DefaultedField(
         file => file.Cluster.Service is not null,
         (file, isProduction) => file.Cluster.Service is not { } service ? file : file with
         {
-            Cluster = file.Cluster with { Service = service with { Background = isProduction ? service.Time : null } },
+            Cluster = file.Cluster with
+            {
+                Service = service with { Background = isProduction ? GetRowTime(service.Time) : null },
+            },
         });
 
     public static DefaultedField Retries { get; } = CreateRetryField(
@@ -64,7 +100,10 @@ internal sealed record DefaultedField(
         "workload.retry.backoff");
 
     public static ImmutableArray<DefaultedField> All { get; } =
-        [Placement, RecoveryCost, Retries, Timeout, Backoff, LongestBackoff];
+        [Placement, Preload, RecoveryCost, Bandwidth, Retries, Timeout, Backoff, LongestBackoff];
+
+    /// <summary>Returns the default time per copied row, given the time per request.</summary>
+    public static Latency GetRowTime(Latency requestTime) => Latency.Constant(requestTime.Median / RowsPerRequest);
 
     public bool HasProductionDefault(ScenarioFile file) =>
         file.Cluster.Profile == ProtocolProfile.Production && IsRelevant(file);
@@ -75,6 +114,11 @@ internal sealed record DefaultedField(
     /// <summary>Returns true if the file omitted the field, and no later change has given it another value.</summary>
     public bool IsImplied(ScenarioFile file) =>
         file.OmittedFields.Contains(Path) && Format(file) == Format(SetDefault(file));
+
+    // A script or a manual action expects to find only what it has written.
+    private static bool SuitsPreload(ScenarioFile file) =>
+        file is { ManualActions.IsEmpty: true, Workload: { Script.IsEmpty: true, UsesSets: false } work }
+        && PreloadedKeys.Fit(work.Keys.Total, file.Cluster.Node.Quorum.N, work.ValueBytes, MaxDefaultRows);
 
     private static DefaultedField CreateRetryField(
         string name, Func<ClientRetry, string> format, Func<ClientRetry, ClientRetry, ClientRetry> copy,

@@ -12,5 +12,6 @@ internal static class ExecutedScenario
     }
 
     /// <summary>A real run has the basic defaults, and its nodes start empty, with tokens from their names.</summary>
-    public static ScenarioFile Restrict(ScenarioFile file) => ProductionDefaults.Remove(file).WithEmptyFixedRing();
+    public static ScenarioFile Restrict(ScenarioFile file) =>
+        DefaultedField.Bandwidth.Reset(ProductionDefaults.Remove(file), false).WithEmptyFixedRing();
 }

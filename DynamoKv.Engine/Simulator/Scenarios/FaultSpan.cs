@@ -22,7 +22,7 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
     public static ImmutableArray<FaultSpan> Plan(ScenarioFile file)
     {
         var faults = file.Faults.Where(fault => fault.EarliestStart < Instant.After(file.Until))
-            .Where(fault => fault.What.HasDuration || IsInstantFault(fault.What))
+            .Where(fault => IsFault(fault.What))
             .ToList();
         return
         [
@@ -47,8 +47,8 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
                select (turnStart, Math.Min(Until, turnStart + repeats.Duration));
     }
 
-    // A scenario can also list requests and other commands among its faults.
-    private static bool IsInstantFault(PlannedAction action) => action is not PlannedAction.Do step
+    /// <summary>Returns false for the requests and other commands that a scenario can list among its faults.</summary>
+    public static bool IsFault(PlannedAction action) => action.HasDuration || action is not PlannedAction.Do step
         || step.Action is JoinAction or LeaveAction or BitFlipAction
         || step.Action is CommandAction { Command: NodeCommand.OfMembership };
 

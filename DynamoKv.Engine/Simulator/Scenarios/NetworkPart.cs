@@ -11,6 +11,9 @@ public sealed record NetworkPart
 
     public ImmutableArray<LinkPart> Links { get; init; } = [];
 
+    /// <inheritdoc cref="ClusterPart.StatedFields"/>
+    internal ImmutableArray<string> StatedFields { get; init; } = [];
+
     /// <summary>Converts the section to engine options, expanding racks into pairs of nodes.</summary>
     public NetworkOptions ToOptions(ClusterPart cluster)
     {

@@ -34,6 +34,23 @@ internal static class ProductionDefaults
     public static ScenarioFile Remove(ScenarioFile file) =>
         SetBasic(file, ListImplied(file)) with { OmittedFields = [] };
 
+    /// <summary>Returns the scenario as 0.13.0 ran it, to describe or find the runs that that release stored.</summary>
+    public static ScenarioFile AsInRelease13(ScenarioFile file)
+    {
+        var old = SetBasic(file, [.. ListImplied(file).Intersect([DefaultedField.Preload, DefaultedField.Bandwidth])]);
+        return DefaultedField.RecoveryCost.IsImplied(file) && old.Cluster.Service is { Background: not null } service
+            ? old with { Cluster = old.Cluster with { Service = service with { Background = service.Time } } }
+            : old;
+    }
+
+    /// <summary>Preloads by default only if every cell does, so that the rows of a sweep start alike.</summary>
+    public static ImmutableArray<SweepCell> AgreeOnPreload(ImmutableArray<SweepCell> cells) =>
+        cells.Any(cell => DefaultedField.Preload.IsImplied(cell.File) && !cell.File.PreloadsKeys)
+            ? [.. cells.Select(cell => DefaultedField.Preload.IsImplied(cell.File)
+                ? cell with { File = DefaultedField.Preload.Reset(cell.File, false) }
+                : cell)]
+            : cells;
+
     /// <summary>Returns the scenario that the file would be with another profile.</summary>
     public static ScenarioFile SetProfile(ScenarioFile file, ProtocolProfile profile) =>
         SetDefaults(file with { Cluster = file.Cluster with { Profile = profile } }, ListImplied(file));
@@ -75,6 +92,7 @@ internal static class ProductionDefaults
         return basic with
         {
             Cluster = basic.Cluster with { StatedFields = stated },
+            Network = basic.Network with { StatedFields = stated },
             Workload = basic.Workload is { } workload ? workload with { StatedFields = stated } : null,
         };
 
@@ -123,7 +141,7 @@ internal static class ProductionDefaults
         }
 
         var inner = one.Path[(path.Length + 1)..];
-        var hasSection = one == DefaultedField.Placement
+        var hasSection = one == DefaultedField.Placement || one == DefaultedField.Preload
             || SweepPath.Find(map, inner[..Math.Max(0, inner.LastIndexOf('.'))]) is not null;
         return hasSection && SweepPath.Find(map, inner) is null
             ? SweepPath.Set(map, inner, new TextNode.Scalar(map.At, one.Basic)).Value ?? value

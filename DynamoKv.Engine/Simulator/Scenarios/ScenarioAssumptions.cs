@@ -78,17 +78,32 @@ internal static class ScenarioAssumptions
         return $"Recovery costs a node {string.Join(" or ", costs.Distinct())} per row (cluster.service.background).";
     }
 
+    /// <summary>Returns a sentence about the bandwidth and the size of values, or null if no cell has clients.</summary>
+    public static string? DescribeBytes(params IReadOnlyCollection<ScenarioFile> cells)
+    {
+        var sizes = cells.Select(cell => cell.Workload?.ValueBytes).OfType<int>().Distinct().Order()
+            .Select(bytes => bytes == 0 ? "a few bytes" : ByteSizeText.Format(bytes)).ToList();
+        var rates = cells.Select(cell => cell.Network.Options.Bandwidth).Distinct().OrderBy(rate => rate ?? long.MaxValue)
+            .Select(rate => rate is { } limit ? ByteSizeText.FormatRate(limit) : DefaultedField.Unlimited);
+        return sizes.Count == 0
+            ? null
+            : $"Bandwidth is {string.Join(" or ", rates)} (network.bandwidth), and values have {string.Join(" or ", sizes)}.";
+    }
+
     /// <summary>Returns true if <see cref="FreeFailover"/> affects any of the cells.</summary>
     public static bool AssumesFreeFailover(IEnumerable<ScenarioFile> cells) => cells.Any(cell =>
         cell is { Workload: { Clients: > 0, Retry: null or { FollowsDotNetClient: false } } }
             or { Background: not null }
         && cell.ListActions().Any(action => action is PlannedAction.Crash or PlannedAction.Do { Action: CrashAction }));
 
-    /// <summary>Returns the sentences about the clients, recovery and the protocol, where they apply.</summary>
+    /// <summary>Returns the sentences about the clients, recovery, bytes and the protocol, where they apply.</summary>
     public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells)
     {
         string?[] sentences =
-            [DescribeClients(cells), DescribeRetryTimeout(cells), DescribeRecovery(cells), DescribeProtocol(cells)];
+        [
+            DescribeClients(cells), DescribeRetryTimeout(cells), DescribeRecovery(cells), DescribeBytes(cells),
+            DescribeProtocol(cells),
+        ];
         return [.. sentences.OfType<string>()];
     }
 

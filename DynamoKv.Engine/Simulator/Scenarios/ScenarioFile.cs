@@ -111,6 +111,9 @@ public sealed record ScenarioFile
     /// <summary>True for "workload.keys.preload: true".</summary>
     internal bool PreloadsKeys => Workload is { Keys.IsPreloaded: true };
 
+    /// <summary>True if the file asks for preloaded keys, so that a user must be told when that is ignored.</summary>
+    internal bool StatesPreload => PreloadsKeys && !DefaultedField.Preload.IsImplied(this);
+
     /// <summary>Returns the scenario with a ring that ignores the seed, and with nodes that start empty.</summary>
     internal ScenarioFile WithEmptyFixedRing() =>
         WithKeys(keys => keys with { IsPlacedPerSeed = false, IsPreloaded = false });

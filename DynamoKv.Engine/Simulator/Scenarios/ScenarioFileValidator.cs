@@ -87,10 +87,10 @@ internal static class ScenarioFileValidator
             return null;
         }
 
-        var rows = (long)(keys.Names.IsEmpty ? keys.Count : keys.Names.Length) * file.Cluster.Node.Quorum.N;
+        var rows = (long)keys.Total * file.Cluster.Node.Quorum.N;
         return work.UsesSets
             ? "workload.keys.preload: A preloaded value is not a set. Remove this field or 'add_to_set'."
-            : rows > PreloadedKeys.MaxRows || rows * work.ValueBytes > (long)PreloadedKeys.MaxMebibytes << 20
+            : !PreloadedKeys.Fit(keys.Total, file.Cluster.Node.Quorum.N, work.ValueBytes, PreloadedKeys.MaxRows)
                 ? string.Create(
                     CultureInfo.InvariantCulture,
                     $"workload.keys.preload: The replicas would store {rows:N0} rows, but the limit is "

@@ -36,11 +36,11 @@ internal static class SweepCells
             return [new SweepCell([], file)];
         }
 
-        return
+        return ProductionDefaults.AgreeOnPreload(
         [
             .. TryBuildCells(file).Select(cell =>
                 cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Error}")),
-        ];
+        ]);
     }
 
     /// <summary>Validates each parameter's values separately, and then all combinations.</summary>

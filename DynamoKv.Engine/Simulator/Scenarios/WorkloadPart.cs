@@ -95,6 +95,8 @@ public sealed record KeyPart
     /// <summary>True if every key is stored before the run starts.</summary>
     internal bool IsPreloaded { get; init; }
 
+    internal int Total => Names.IsEmpty ? Count : Names.Length;
+
     internal KeyChoice ToKeyChoice() => Names.IsEmpty ? KeyChoice.Numbered(Count, Zipf) : new KeyChoice([.. Names.Select(Key.Of)], Zipf);
 }
 

@@ -22,7 +22,12 @@ internal static class RealRunNotes
                 + "the keys instead of 'per_seed'.";
         }
 
-        if (file.PreloadsKeys)
+        if (file.Network.Options.Bandwidth is not null && !DefaultedField.Bandwidth.IsImplied(file))
+        {
+            yield return "Real nodes use loopback, so no run is limited to the 1 Gbit/s of network.bandwidth.";
+        }
+
+        if (file.StatesPreload)
         {
             yield return "Real nodes start empty, so every run ignores workload.keys.preload.";
         }

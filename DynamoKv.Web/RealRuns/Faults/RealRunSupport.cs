@@ -56,7 +56,8 @@ internal static class RealRunSupport
                 + "Remove this section.";
         }
 
-        if (file.Network.Options.Bandwidth is not null)
+        // A scenario that the product has written states the default.
+        if (file.Network.Options.Bandwidth is not (null or DefaultedField.UsualBandwidth))
         {
             yield return $"network.bandwidth: {Bandwidth}";
         }

@@ -52,8 +52,9 @@ internal static class ClusterGrammar
             NodeFeatureGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
         NodeOptionField("recovery_rate",
             "Limit on the data that each node receives through hinted handoff, anti-entropy and transfers together. "
-                + "Requires the production profile. If omitted, there is no limit.",
-            new NullableCodec<long>(ScalarCodecs.ByteRate), node => node.RecoveryBytesPerSecond,
+                + "A limit requires the production profile.",
+            new KeywordOrValueCodec<long?>(DefaultedField.Unlimited, new NullableCodec<long>(ScalarCodecs.ByteRate)),
+            node => node.RecoveryBytesPerSecond,
             (node, rate) => node with { RecoveryBytesPerSecond = rate }),
         NodeOptionField("reaping", "Permanent removal of tombstones.",
             new FeatureToggleCodec<ReapingOptions>(NodeFeatureGrammar.Reaping), node => node.Reaping, (node, reaping) => node with { Reaping = reaping }),
@@ -170,10 +171,10 @@ internal static class ClusterGrammar
                     + "anti-entropy or a transfer. The rows wait in the same queue as requests, where a batch takes "
                     + "one place and is not interrupted. With `free`, the basic default, "
                     + "rows bypass the queue and take no time.",
-                new RecoveryCostCodec(), service => service.Background,
+                new KeywordOrValueCodec<Latency>(DefaultedField.Free, LatencyGrammar.Latency), service => service.Background,
                 (service, time) => service with { Background = time }) with
             {
-                ProductionDefault = "service.time",
+                ProductionDefault = "a ninth of the median of service.time",
             },
             fields.Define("queue", "Maximum number of requests queued at a node. Further requests are rejected, and the client can immediately retry on the next node.",
                 ScalarCodecs.Integer(1, 100_000), service => service.MaxWaiting,

@@ -20,14 +20,19 @@ internal static class NetworkGrammar
         NetworkFields.Define("links", "Latency overrides for specific network links.",
             new ListCodec<LinkPart>(CreateLinkCodec(), isBlock: true), part => part.Links, (part, links) => part with { Links = links }),
         NetworkOptionField("bandwidth",
-            "Data rate at which each node can send to other nodes, and also receive from them. If omitted, it is unlimited.",
-            new NullableCodec<long>(ScalarCodecs.ByteRate), net => net.Bandwidth, (net, value) => net with { Bandwidth = value }),
+            "Data rate at which each node can send to other nodes, and also receive from them. The basic default is `unlimited`.",
+            new KeywordOrValueCodec<long?>(DefaultedField.Unlimited, new NullableCodec<long>(ScalarCodecs.ByteRate)),
+            net => net.Bandwidth, (net, value) => net with { Bandwidth = value }) with
+        {
+            ProductionDefault = ByteRateText.Format(DefaultedField.UsualBandwidth),
+        },
         NetworkOptionField("loss", "Percentage of messages lost.", ScalarCodecs.Fraction, net => net.Loss, (net, value) => net with { Loss = value }),
         NetworkOptionField("duplicate", "Percentage of messages delivered twice.", ScalarCodecs.Fraction, net => net.Duplicate, (net, value) => net with { Duplicate = value }),
         NetworkOptionField("order", "Message delivery order. `natural` lets messages overtake each other. `fifo` preserves their order on each link.",
             ScalarCodecs.Choice(("natural", false), ("fifo", true)), net => net.IsFifo, (net, value) => net with { IsFifo = value }))
     {
         IsBlock = true,
+        ListOwnStatedFields = part => part.StatedFields,
     };
 
     private static MappingField<NetworkPart> NetworkOptionField<T>(

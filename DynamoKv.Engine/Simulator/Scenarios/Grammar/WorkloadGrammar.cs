@@ -78,8 +78,12 @@ internal static class WorkloadGrammar
         KeyFields.Define("preload",
             "Whether every key is stored on its replicas before time zero. Such a value counts as an acknowledged "
             + "write, but not as a request. It cannot be combined with sets, and real runs and hunts ignore it. "
-            + "The manual lists its limit in Limits.",
-            ScalarCodecs.Boolean, part => part.IsPreloaded, (part, isStored) => part with { IsPreloaded = isStored }),
+            + "The manual lists its limit in Limits. `false` is the basic default, and that of a scenario with a "
+            + "`script`, `by_hand`, sets, or more than 30,000 rows on all replicas in any cell of its sweep.",
+            ScalarCodecs.Boolean, part => part.IsPreloaded, (part, isStored) => part with { IsPreloaded = isStored }) with
+        {
+            ProductionDefault = "true",
+        },
         KeyFields.Define("placement",
             "Which nodes store each key. With `fixed`, every seed has the same ring. With `per_seed`, the seed "
             + "chooses the nodes' tokens, so results over seeds cover many placements. Cells with the same seed "

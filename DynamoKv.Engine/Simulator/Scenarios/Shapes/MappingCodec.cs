@@ -93,6 +93,9 @@ internal sealed class MappingCodec<T>(string title, string summary, T defaults, 
     /// <summary>Validates the complete value. Returns an error message, or null if the value is valid.</summary>
     public Func<T, string?>? Validator { get; init; }
 
+    /// <summary>Returns the paths of the fields that a value wants written even if they have their default.</summary>
+    public Func<T, ImmutableArray<string>> ListOwnStatedFields { get; init; } = _ => [];
+
     public T Defaults => defaults;
 
     public override string ExpectedInput => $"a mapping (fields: {string.Join(", ", fields.Select(definition => definition.Name))})";
@@ -128,7 +131,7 @@ internal sealed class MappingCodec<T>(string title, string summary, T defaults, 
         return value;
     }
 
-    public override string Format(T value) => Format(value, []);
+    public override string Format(T value) => Format(value, ListOwnStatedFields(value));
 
     /// <param name="stated">The paths of the fields to write even if they have their default.</param>
     public string Format(T value, ImmutableArray<string> stated)
@@ -136,7 +139,7 @@ internal sealed class MappingCodec<T>(string title, string summary, T defaults, 
         string[] pairs =
         [
             .. from definition in fields
-               let text = definition.Write(value, !stated.IsEmpty && stated.Contains($"{title}.{definition.Name}"))
+               let text = definition.Write(value, IsStated(definition, stated))
                where text is not null
                select $"{definition.Name}: {text}",
         ];
@@ -145,11 +148,14 @@ internal sealed class MappingCodec<T>(string title, string summary, T defaults, 
 
     public override IEnumerable<string>? FormatLines(T value) => IsBlock ? FormatBlock(value) : null;
 
+    private bool IsStated(MappingField definition, ImmutableArray<string> stated) =>
+        !stated.IsEmpty && stated.Contains($"{title}.{definition.Name}");
+
     private IEnumerable<string> FormatBlock(T value)
     {
         foreach (var definition in fields)
         {
-            if (definition.Write(value) is not { } text)
+            if (definition.Write(value, IsStated(definition, ListOwnStatedFields(value))) is not { } text)
             {
                 continue;
             }

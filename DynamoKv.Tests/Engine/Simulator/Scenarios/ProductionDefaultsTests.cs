@@ -11,7 +11,7 @@ public sealed class ProductionDefaultsTests
 {
     private const string Service = "cluster: { profile: production, service: { time: 4ms } }\n";
     private const string Clients = "workload: { clients: 2, retry: { policy: dotnet_client } }\n";
-    private const string Production = "per_seed 4ms 5 10s 100ms 5s", Basic = "fixed free 1 250ms 0ms 10s";
+    private const string Production = "per_seed 0.444ms 5 10s 100ms 5s", Basic = "fixed free 1 250ms 0ms 10s";
 
     [Theory]
     [InlineData(2, Service + Clients, Production)]
@@ -25,7 +25,7 @@ public sealed class ProductionDefaultsTests
     [InlineData(
         2, "workload: { clients: 2, script: [{ at: 1s, id: g, client: a, get: { key: k } }] }", "fixed - - - - -")]
     [InlineData(2, "cluster: { service: { time: 4ms, background: free } }", "- free - - - -")]
-    [InlineData(2, Service + "sweep: { cluster.service.time: [1ms, 9ms] }", "- 1ms - - - -", "- 9ms - - - -")]
+    [InlineData(2, Service + "sweep: { cluster.service.time: [1ms, 9ms] }", "- 0.111ms - - - -", "- 1ms - - - -")]
     [InlineData(
         2, "cluster: { service: { time: 4ms, background: 4ms } }\nsweep: { cluster.service.time: [1ms] }",
         "- 4ms - - - -")]
@@ -118,7 +118,7 @@ public sealed class ProductionDefaultsTests
     }
 
     [Theory]
-    [InlineData(Service, "Recovery costs a node 4 ms per row (cluster.service.background).")]
+    [InlineData(Service, "Recovery costs a node 0.444 ms per row (cluster.service.background).")]
     [InlineData(
         "faults: [{ id: f, at: 1s, crash: { node: A } }]",
         "Recovery is free, because capacity is unlimited (cluster.service).")]
@@ -132,7 +132,7 @@ public sealed class ProductionDefaultsTests
         var cell = SweepCells.Of(Read(2, Service + Clients))[0];
         var run = SweepCellRunner.Run(cell.File, 1, TestContext.Current.CancellationToken);
 
-        Assert.Contains("4 ms per row", Report(run), StringComparison.Ordinal);
+        Assert.Contains(" 0.444 ms per row", Report(run), StringComparison.Ordinal);
         Assert.Contains(
             "no time per row", Report(run with { Impact = run.Impact! with { CopiedKeys = null } }),
             StringComparison.Ordinal);
@@ -145,8 +145,9 @@ public sealed class ProductionDefaultsTests
     private static IEnumerable<string> DescribeCells(ScenarioFile file) =>
         SweepCells.Of(file).Select(cell => Describe(cell.File));
 
-    private static string Describe(ScenarioFile file) =>
-        string.Join(' ', DefaultedField.All.Select(one => one.Format(file) ?? "-"));
+    // RecoveryDefaultsTests covers the other two fields.
+    private static string Describe(ScenarioFile file) => string.Join(
+        ' ', DefaultedField.All.Except([DefaultedField.Preload, DefaultedField.Bandwidth]).Select(one => one.Format(file) ?? "-"));
 
     private static string GetText(int format, string fields) =>
         string.Create(CultureInfo.InvariantCulture, $"dynamokv: {format}\nname: a\nuntil: 2s\nsettle: 1s\n{fields}\n");

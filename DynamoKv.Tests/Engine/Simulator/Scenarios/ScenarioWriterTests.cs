@@ -16,8 +16,9 @@ public sealed class ScenarioWriterTests
     }
 
     [Fact]
-    public void Minimal_scenario_is_written_back_unchanged() =>
-        Assert.Equal(SampleScenarios.MinimalScenario, ScenarioWriter.Write(SampleScenarios.Parse(SampleScenarios.MinimalScenario)).TrimEnd());
+    public void Minimal_scenario_gains_only_its_production_default() => Assert.Equal(
+        $"{SampleScenarios.MinimalScenario}\nnetwork:\n  bandwidth: 1Gbit/s",
+        ScenarioWriter.Write(SampleScenarios.Parse(SampleScenarios.MinimalScenario)).TrimEnd());
 
     [Theory]
     [InlineData("max: 100000")]

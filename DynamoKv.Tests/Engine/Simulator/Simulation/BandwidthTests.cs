@@ -80,7 +80,7 @@ public sealed class BandwidthTests
     [Fact]
     public void A_run_without_a_bandwidth_has_no_queues()
     {
-        using var run = Start("faults: [{ id: f, at: 0s, link: { delay: 5ms } }]");
+        using var run = Start("network: { bandwidth: unlimited }\nfaults: [{ id: f, at: 0s, link: { delay: 5ms } }]");
 
         Assert.Null(run.World.Links);
     }

@@ -10,6 +10,10 @@ internal sealed record PreloadedKeys(ImmutableArray<Key> Keys, int ValueBytes)
     /// <summary>The maximum size of the values in those rows.</summary>
     public const int MaxMebibytes = 128;
 
+    /// <summary>Returns true if the replicas of some keys are within a number of rows, and the size limit.</summary>
+    public static bool Fit(int keys, int replicas, int valueBytes, int maxRows) =>
+        (long)keys * replicas <= maxRows && (long)keys * replicas * valueBytes <= (long)MaxMebibytes << 20;
+
     /// <summary>Writes the rows to the nodes' empty disks, and logs them.</summary>
     public void Store(SimulationWorld world)
     {
