@@ -6,11 +6,15 @@ namespace DynamoKv.Engine.Projections;
 
 internal static class WorldNarration
 {
+    private const int MinCaptionedWaitMilliseconds = 5;
+
     public static Narration.CaptionDraft? DescribeEvent(WorldEvent worldEvent, ClusterSnapshot before) => worldEvent switch
     {
         WorldEvent.MessageDropped dropped => DescribeDroppedMessage(dropped, before.InFlight.GetValueOrDefault(dropped.Number)?.Message),
         WorldEvent.MessageDelayed { IsByBandwidth: false } delayed =>
             CreateFaultCaption(FillTemplate(DelayedManually, delayed.Sender, delayed.Receiver)),
+        WorldEvent.MessageDelayed { Waited.TotalMilliseconds: >= MinCaptionedWaitMilliseconds } queued =>
+            DescribeQueuedMessage(queued, before.InFlight.GetValueOrDefault(queued.Number)?.Message),
         WorldEvent.NodeCrashed { IsRollback: true } crashed =>
             CreateFaultCaption(FillTemplate(RolledBack, crashed.Node)),
         WorldEvent.NodeCrashed crashed => CreateFaultCaption(FillTemplate(GetCrashTemplate(crashed.Loss), crashed.Node) + BackgroundWorkNarration.FormatLostRows(before, crashed)),
@@ -33,6 +37,13 @@ internal static class WorldNarration
     /// <summary>Describes a dropped message. <paramref name="message"/> is null if the drop occurred on send.</summary>
     private static Narration.CaptionDraft DescribeDroppedMessage(WorldEvent.MessageDropped dropped, Message? message) =>
         new(CaptionTone.Fault, FillTemplate(GetDropTemplate(dropped.Reason), dropped.Sender, dropped.Receiver), message?.About, IsBackground: message is { About: null });
+
+    private static Narration.CaptionDraft DescribeQueuedMessage(WorldEvent.MessageDelayed queued, Message? message) => new(
+        CaptionTone.Fault,
+        FillTemplate(
+            DelayedByBandwidth, queued.Sender, queued.Receiver,
+            DurationText.Exact(TimeSpan.FromMilliseconds(Math.Round(queued.Waited.TotalMilliseconds)))),
+        message?.About, IsBackground: message is { About: null });
 
     private static string GetFaultDescription(string fault, ClusterSnapshot before) =>
         before.Faults.TryGetValue(fault, out var view) ? view.Description : fault;

@@ -23,6 +23,11 @@ public closed partial record WorldEvent : TraceEvent
         [JsonInclude]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         internal bool IsByBandwidth { get; init; }
+
+        /// <summary>How long the message was in that queue.</summary>
+        [JsonInclude]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        internal TimeSpan Waited { get; init; }
     }
 
     public sealed record NodeCrashed(NodeId Node, CrashLoss Loss, string Cause) : WorldEvent

@@ -118,6 +118,12 @@ public sealed class SimulationRun : IDisposable
     /// <summary>True if a fault can drop a request that is applied now, or its response.</summary>
     internal bool CanDropClientTraffic => _world.Clients.Cuts.IsActive || _world.FaultScheduler.HasUnfinishedClientCut;
 
+    internal IEnumerable<Runtime.Faults.FaultActivity> FaultActivities => _world.FaultScheduler.Activities;
+
+    /// <inheritdoc cref="Runtime.Nodes.RebuildTimes.All"/>
+    internal IEnumerable<(NodeId Node, Instant From, Instant? Until)> Rebuilds =>
+        _world.Processes.SelectMany(process => process.Rebuilds.All.Select(one => (process.Id, one.From, one.Until)));
+
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 
     /// <inheritdoc cref="Runtime.Faults.FaultScheduler.SkippedFaults"/>

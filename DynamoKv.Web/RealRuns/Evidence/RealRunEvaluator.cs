@@ -101,6 +101,8 @@ internal sealed class RealRunEvaluator
         {
             AreStaleReadsUnknown = screen.TraceProblem is not null,
             CopiedKeys = sampler.CountCopiedKeys(impact),
+            FaultEffects = new FaultEffectRecorder(evidence, impact, sampler.IntervalSamples)
+                .Measure(FaultEffectRecorder.Plan(evidence.File)),
             IsRecoveryUnknown = screen.StorageProblem is not null,
             SkippedActions = unfinished.Count > 0 ? unfinished : null,
         };

@@ -74,7 +74,8 @@ internal sealed class ClaimWriter(ImpactTable table, CellNames names, HeadlineCl
         (values.Exists(value => value.IsLowerBound) ? "at least " : "")
         + FormatRange(values.ConvertAll(value => value.Size));
 
-    private string DescribeValue()
+    /// <summary>Returns the statement about the worst rows alone.</summary>
+    public string DescribeValue()
     {
         var amount = Worst.IsRare ? "a small share" : FormatSizes(_stated);
         return claim.Harm switch

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
@@ -16,6 +17,11 @@ internal sealed class Conclusion
     public const string HeldRequestsFail =
         "Requests that were answered only because the end of the run lifted a fault count as timed out.";
 
+    public const string UnretriedTimeouts =
+        "The .NET client never repeats a write that timed out, because it may have been stored.";
+
+    private readonly ImmutableArray<string> _answer, _rest = [];
+
     /// <param name="cells">The cells of one scenario. Must not be empty.</param>
     /// <param name="isComplete">True if every seed has finished.</param>
     public Conclusion(ImmutableArray<SweepCellReport> cells, bool isComplete)
@@ -24,17 +30,21 @@ internal sealed class Conclusion
         Names = new CellNames([.. Table.Rows.Select(row => row.Cell)]);
         if (cells.Any(cell => cell.Impact!.Impact is null))
         {
-            Headline = cells.Any(cell => cell.Runs == 0)
-                ? "Some rows have no runs yet."
-                : $"The impact was not measured. {SweepRunUpgrade.Notice}";
+            _answer = cells.Any(cell => cell.Runs == 0)
+                ? ["Some rows have no runs yet."]
+                : [$"The impact was not measured. {SweepRunUpgrade.Notice}"];
             return;
         }
 
         Claims = new HeadlineClaims(Table, Names).Select();
         Verdict = [.. TargetWording.Describe(Table, Names)];
-        (Headline, Subhead) = new HeadlineWriter(Table, Names).Write(Verdict, Claims);
+        var faults = new FaultEffectWording(Table, Names);
+        (UntestedFaults, FaultLines) = ([.. faults.DescribeUntested()], [.. faults.DescribeAll()]);
+        (var answer, _rest) = new HeadlineWriter(Table, Names).Write(Claims);
+        _answer = [.. UntestedFaults, .. answer];
         string?[] notes =
         [
+            new BulkCopyWording(Table, Names).DescribeLateKeys(), Table.Rows.Any(HasUnretriedTimeouts) ? UnretriedTimeouts : null,
             DescribeRestarts(), Table.Rows.Any(row => row.Impact!.HasHeldRequests) ? HeldRequestsFail : null,
             Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
             DescribeMissingPrecondition(), ComparesOneSeed() ? OneSeed : null,
@@ -45,9 +55,11 @@ internal sealed class Conclusion
     }
 
     /// <summary>Creates a conclusion whose text has already been written.</summary>
-    public Conclusion(ImpactTable table, string headline, ImmutableArray<string> notes, ImmutableArray<string> warnings)
+    public Conclusion(
+        ImpactTable table, (ImmutableArray<string> Verdict, ImmutableArray<string> Answer) headline,
+        ImmutableArray<string> notes, ImmutableArray<string> warnings)
     {
-        (Table, Headline, Notes, Warnings) = (table, headline, notes, warnings);
+        (Table, (Verdict, _answer), Notes, Warnings) = (table, headline, notes, warnings);
         Names = new CellNames([.. table.Rows.Select(row => row.Cell)]);
     }
 
@@ -55,17 +67,25 @@ internal sealed class Conclusion
 
     public CellNames Names { get; }
 
-    /// <summary>The cells that the headline and the subhead restate.</summary>
+    /// <summary>The cells that the headline and the findings restate.</summary>
     public ImmutableArray<HeadlineClaim> Claims { get; } = [];
 
     /// <summary>Up to three sentences on the rows that meet the target. Empty without one.</summary>
     public ImmutableArray<string> Verdict { get; } = [];
 
-    /// <summary>The verdict, any lost writes, and the largest difference between the rows.</summary>
-    public string Headline { get; }
+    /// <summary>A sentence for each fault that no request met.</summary>
+    public ImmutableArray<string> UntestedFaults { get; } = [];
 
-    /// <summary>The headline's second line, with the remaining marked cells. Null if there are none.</summary>
-    public string? Subhead { get; }
+    /// <summary>
+    /// The text to show in bold: the verdict or, without a target, any lost writes and the largest difference.
+    /// </summary>
+    public string Headline => Verdict is [var verdict, ..] ? verdict : string.Join(' ', _answer);
+
+    /// <summary>The other findings, each for a line of its own.</summary>
+    public ImmutableArray<string> Findings => Verdict.IsEmpty ? _rest : [.. Verdict.Skip(1), .. _answer, .. _rest];
+
+    /// <summary>One line for each fault, with what it touched.</summary>
+    public ImmutableArray<string> FaultLines { get; init; } = [];
 
     /// <summary>
     /// Sentences on a restart, on writes without a context, on what was not measured, on a missing precondition, and
@@ -76,13 +96,12 @@ internal sealed class Conclusion
     /// <summary>Sentences on the actions that did not happen. Show them wherever the table is shown.</summary>
     public ImmutableArray<string> Warnings { get; } = [];
 
-    /// <summary>The headline and, if there is one, the subhead. The notes continue the last line.</summary>
-    public ImmutableArray<string> Lines => Subhead is null
-        ? [string.Join(' ', Notes.Prepend(Headline))]
-        : [Headline, string.Join(' ', Notes.Prepend(Subhead))];
+    /// <summary>The headline, the findings, the notes together, and the faults.</summary>
+    public ImmutableArray<string> Lines =>
+        [Headline, .. Findings, .. Notes.IsEmpty ? [] : new[] { string.Join(' ', Notes) }, .. FaultLines];
 
-    /// <summary>The <see cref="Lines"/> as one paragraph.</summary>
-    public string Text => string.Join(' ', Lines);
+    /// <summary>The headline, the findings and the notes as one paragraph.</summary>
+    public string Text => string.Join(' ', [Headline, .. Findings, .. Notes]);
 
     /// <summary>Returns the conclusion of a sweep, or null if the report is of something else or has no workload.</summary>
     /// <param name="hasAllCells">False if the report covers only some of the sweep's cells.</param>
@@ -90,6 +109,11 @@ internal sealed class Conclusion
         report.Cells.Any(cell => cell.Impact is { HasWorkload: true })
             ? new(report.Cells, hasAllCells && report.Done >= report.Parts)
             : null;
+
+    private static bool HasUnretriedTimeouts(ImpactRow row) =>
+        row.Cell.File.Workload?.Retry is { FollowsDotNetClient: true, Max: > 0 }
+        && row[Harm.FailedWrites] is { IsMarked: true } writes
+        && writes.Causes.Any(one => one.Cause == FailureCause.Timeout);
 
     // Clients that never read have no context to send. A script often omits it only from the first write of a key.
     private static bool HasBlindWrites(ImpactRow row) => row.Cell.File.Workload switch

@@ -2,47 +2,49 @@ using DynamoKv.Engine.Experiments.Impact;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>Arranges the verdict and the claims of a headline in sentences, on one or two lines.</summary>
+/// <summary>Arranges the claims of a headline in sentences.</summary>
 internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
 {
-    public const int MaxSentences = 5;
-
-    /// <summary>Returns the line that answers the question, and the line with the remaining harm, if any.</summary>
-    public (string Headline, string? Subhead) Write(
-        ImmutableArray<string> verdict, ImmutableArray<HeadlineClaim> claims)
+    /// <summary>Returns the sentences that answer the question, and then those with the remaining harm.</summary>
+    public (ImmutableArray<string> Answer, ImmutableArray<string> Remainder) Write(ImmutableArray<HeadlineClaim> claims)
     {
         var answers = claims.RemoveAll(claim => claim.Kind is ClaimKind.Red or ClaimKind.Gray);
-        List<string> clauses = [.. answers.Select(WriteAlone)];
-        clauses.AddRange(DescribeSimilarRows(claims, place: ""));
+        var (copies, inPeriod) = (new BulkCopyWording(table, names), PeriodDifferences.Describe(table, names));
+        var (copy, copiesDiffer) = (copies.Describe(), copies.RowsDiffer);
+        List<string?> clauses =
+        [
+            .. answers.Select(claim => IsExplainedByCopies(claim) ? copy : WriteAlone(claim)), inPeriod,
+            copiesDiffer && !answers.Any(IsExplainedByCopies) ? copy : null,
+        ];
+        clauses.AddRange(inPeriod is null ? DescribeSimilarRows(claims, place: "", copiesDiffer) : []);
 
-        // The first line states red harm, or its absence, even if the rows differ most in another column.
+        // The answer states red harm, or its absence, even if the rows differ most in another column.
         var statesHarm = answers.Any(claim => claim.Kind == ClaimKind.Difference && HasRedCell(claim.Harm));
-        var firstLine = verdict.Length + clauses.Count + (statesHarm ? 0 : 1);
+        var answerLength = clauses.Count + (statesHarm ? 0 : 1);
         clauses.AddRange(DescribeAbsentHarm());
         clauses.AddRange(WriteTogether(claims, ClaimKind.Red));
-        firstLine = Math.Min(firstLine, verdict.Length + clauses.Count);
+        answerLength = Math.Min(answerLength, clauses.Count);
         clauses.AddRange(WriteTogether(claims, ClaimKind.Gray));
+        clauses.Add(copiesDiffer ? null : copy);
+        return (ToSentences(clauses.Take(answerLength)), ToSentences(clauses.Skip(answerLength)));
 
-        var sentences = ToSentences(verdict, clauses);
-        var subhead = string.Join(' ', sentences.Skip(firstLine));
-        return (string.Join(' ', sentences.Take(firstLine)), subhead.Length == 0 ? null : subhead);
+        // The time until the replicas are in sync then only repeats that of the copy.
+        bool IsExplainedByCopies(HeadlineClaim claim) => claim.Harm == Harm.Recovery && copiesDiffer
+            && table.FindWorstMarked(Harm.Recovery) is null && copies.DescribeLateKeys() is null;
     }
 
-    /// <summary>Gives each clause a sentence after the verdict. The last sentence takes all that remain.</summary>
-    public static List<string> ToSentences(ImmutableArray<string> verdict, List<string> clauses)
-    {
-        var single = MaxSentences - verdict.Length - 1;
-        var texts = clauses.Take(single).Append(string.Join("; ", clauses.Skip(single)));
-        return [.. verdict, .. texts.Where(text => text.Length > 0).Select(text => $"{ValueWords.Capitalize(text)}.")];
-    }
+    public static ImmutableArray<string> ToSentences(IEnumerable<string?> clauses) =>
+        [.. clauses.OfType<string>().Select(clause => $"{ValueWords.Capitalize(clause)}.")];
 
     /// <summary>Returns a clause if there are rows to compare, but no claim has their largest difference.</summary>
     /// <param name="place">Words such as " on real processes".</param>
-    public IEnumerable<string> DescribeSimilarRows(ImmutableArray<HeadlineClaim> claims, string place)
+    /// <param name="differOtherwise">True if another clause has stated a difference.</param>
+    public IEnumerable<string> DescribeSimilarRows(
+        ImmutableArray<HeadlineClaim> claims, string place, bool differOtherwise = false)
     {
         if (table.Rows.Length > 1 && !claims.Any(claim => claim.Kind == ClaimKind.Difference))
         {
-            var differs = claims.Any(claim => claim.Best is not null)
+            var differs = differOtherwise || claims.Any(claim => claim.Best is not null)
                 || table.Rows.Any(row => row.Target?.Outcome != table.Rows[0].Target?.Outcome);
             var seeds = CountedNoun.Format(table.Rows.Min(row => row.Impact!.Runs), "seed");
             var columns = differs ? "no other column" : "no column";

@@ -26,7 +26,7 @@ internal static class PairedConclusion
         var counted = cells.Where(cell => cell.Runs > 0).ToLookup(cell => cell.Impact!.IsReal);
         if (counted.Count == 0)
         {
-            return new Conclusion(table, NoRuns, [.. DescribeLeftOut(table)], []);
+            return new Conclusion(table, ([], [NoRuns]), [.. DescribeLeftOut(table)], []);
         }
 
         var simulated = new Conclusion([.. counted[false]], isComplete);
@@ -38,7 +38,10 @@ internal static class PairedConclusion
                 .. real.Warnings.Intersect(simulated.Warnings),
                 .. real.Warnings.Except(simulated.Warnings).Select(warning => $"On real processes: {warning}"),
                 .. simulated.Warnings.Except(real.Warnings).Select(warning => $"In the simulation: {warning}"),
-            ]);
+            ])
+        {
+            FaultLines = real.FaultLines,
+        };
     }
 
     private static IEnumerable<string> DescribeLeftOut(ImpactTable table)

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 internal static class PairedHeadline
 {
     /// <summary>Both conclusions must have the same cells.</summary>
-    public static string Write(Conclusion simulated, Conclusion real)
+    public static (ImmutableArray<string> Verdict, ImmutableArray<string> Answer) Write(Conclusion simulated, Conclusion real)
     {
         ImmutableArray<HeadlineClaim> claims = [.. real.Claims.Concat(simulated.Claims).OrderBy(claim => claim.Kind)];
         var columns = claims.DistinctBy(claim => claim.Harm).ToLookup(claim => claim.Kind == ClaimKind.Loss);
@@ -21,7 +21,7 @@ internal static class PairedHeadline
             clauses.AddRange(DescribeAbsentHarm(simulated, real));
         }
 
-        return string.Join(' ', HeadlineWriter.ToSentences(CombineVerdicts(simulated, real), clauses));
+        return (CombineVerdicts(simulated, real), [.. real.UntestedFaults, .. HeadlineWriter.ToSentences(clauses)]);
 
         // One side's claim suffices only if it accounts for the other's.
         IEnumerable<string> WriteColumn(HeadlineClaim claim) =>

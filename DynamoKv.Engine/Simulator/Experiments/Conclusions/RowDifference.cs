@@ -27,11 +27,14 @@ internal sealed record RowDifference(Harm Harm, int Best, double Size)
     private const double MinMilliseconds = 5;
 
     /// <summary>Returns the differences in the columns that the table shows, largest first.</summary>
-    public static ImmutableArray<RowDifference> FindAll(ImpactTable table)
+    public static ImmutableArray<RowDifference> FindAll(ImpactTable table) => FindAll(table, ImpactColumns.All, 1);
+
+    /// <summary>Returns the differences in some columns of a table that is one of several to be tested.</summary>
+    public static ImmutableArray<RowDifference> FindAll(ImpactTable table, ImmutableArray<Harm> harms, int tables)
     {
-        var varying = ImpactColumns.All.RemoveAll(harm => !table.Columns.Contains(harm.GetP99() ?? harm)
+        var varying = harms.RemoveAll(harm => !table.Columns.Contains(harm.GetP99() ?? harm)
             || table.Rows.All(row => row[harm].Amount == table.Rows[0][harm].Amount));
-        var found = varying.Select(harm => Find(table, harm, Level / varying.Length)).OfType<RowDifference>();
+        var found = varying.Select(harm => Find(table, harm, Level / varying.Length / tables)).OfType<RowDifference>();
         return [.. found.OrderByDescending(difference => difference.Size)];
     }
 

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Network;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
@@ -73,10 +74,10 @@ internal static class SetupWarnings
 
     private static IEnumerable<string> DescribeFreeDifferences(List<ScenarioFile> files)
     {
-        if (Differ(file => file.Workload?.ValueBytes))
+        if (Differ(file => file.Workload?.ValueBytes) && !files.Exists(file => BandwidthTable.IsNeeded(file.ToScenario())))
         {
-            yield return "The rows differ in the size of values, but a large value takes no more simulated time "
-                + "than a small one. Use a real run to compare sizes.";
+            yield return "The rows differ in the size of values, but with unlimited bandwidth a large value takes no "
+                + "more simulated time than a small one. Set 'network.bandwidth'.";
         }
 
         if (Differ(file => file.Cluster.Node.AntiEntropy?.Leaves))

@@ -29,6 +29,7 @@ internal static class TargetWording
                 TargetOutcome.Missed => "The target is missed.",
                 TargetOutcome.NoMissYet => $"The target has {only.Text}, {OtherChoices}",
                 TargetOutcome.SometimesOverloaded => "The target is not met, because some runs are overloaded.",
+                TargetOutcome.Untested => "The target was not tested.",
                 TargetOutcome.NotMeasured => "These stored runs cannot show that the target is met.",
                 _ => $"There are not enough requests to tell whether the target is met{seeds}.",
             };

@@ -23,6 +23,13 @@ internal static partial class ValueWords
         ? $"{FormatCount(value[..^2])} per second"
         : value.Length == 0 ? "no fixed rate" : FormatCount(value);
 
+    public static string FormatByteRate(string value) =>
+        ByteRateText.TryParse(value, out var rate) ? ByteSizeText.FormatRate(rate) : "unlimited";
+
+    public static string FormatByteSize(string value) => long.TryParse(value, CultureInfo.InvariantCulture, out var bytes)
+        ? bytes == 0 ? "a few bytes" : ByteSizeText.Format(bytes)
+        : value;
+
     public static string FormatNodeCount(string value) => value.StartsWith('[')
         ? value.Split(',').Length.ToString(CultureInfo.InvariantCulture)
         : FindField(value, "count") ?? value;

@@ -39,6 +39,16 @@ internal sealed record CellImpact
         ? $"{NumberText.FormatCount((long)Math.Round((double)keys / Runs), "key")} copied"
         : null;
 
+    /// <summary>The runs' rebuilds or transfers, or null if none had one.</summary>
+    public BulkCopySums? BulkCopies { get; init; }
+
+    /// <summary>What each fault touched in all runs together, or null if any run did not measure it.</summary>
+    public ImmutableArray<FaultEffect>? FaultEffects { get; init; } = [];
+
+    /// <summary>The faults that no request met in any run, neither while they lasted nor during the recovery.</summary>
+    public IEnumerable<string> UntestedFaults =>
+        (FaultEffects ?? []).Where(one => one is { Requests: 0, RecoveryRequests: 0 }).Select(one => one.Fault);
+
     /// <summary>The numbers of clients in the run that had the most.</summary>
     public (int Final, int Initial) Clients { get; init; }
 

@@ -76,6 +76,10 @@ internal sealed class ImpactPool
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
         RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
         CopiedKeys = _sums.CopiedKeys + run.CopiedKeys,
+        BulkCopies = BulkCopySums.Add(_sums.BulkCopies, run.Seed, run.BulkCopy),
+        FaultEffects = (_sums.FaultEffects, run.FaultEffects) is ({ } earlier, { } effects)
+            ? [.. earlier.Concat(effects).GroupBy(one => one.Fault, (_, same) => same.Aggregate((sum, one) => sum + one))]
+            : null,
         Clients = new[] { _sums.Clients, (run.Clients, run.InitialClients) }.Max(),
         SkippedActions = _sums.SkippedActions.SetItems((run.SkippedActions ?? []).Select(
             action => KeyValuePair.Create(action, _sums.SkippedActions.GetValueOrDefault(action) + 1))),

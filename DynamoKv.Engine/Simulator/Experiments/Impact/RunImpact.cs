@@ -38,6 +38,14 @@ internal sealed record RunImpact(ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? CopiedKeys { get; init; }
 
+    /// <summary>Null if the run had none, or an older version or real nodes ran it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BulkCopy? BulkCopy { get; init; }
+
+    /// <summary>What each of the scenario's faults touched. Null if an older version ran it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<FaultEffect>? FaultEffects { get; init; }
+
     /// <summary>The number of clients before the first fault or, without one, in the first time interval.</summary>
     public int InitialClients { get; init; }
 
@@ -78,6 +86,10 @@ internal sealed record RunImpact(ulong Seed)
     /// <summary>True if a real run's traces do not show how the stored data changed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRecoveryUnknown { get; init; }
+
+    /// <summary>Returns when the replicas were in sync, or the end of the run if they never were.</summary>
+    public Instant GetRecoveryEnd(Instant runEnd) =>
+        new(runEnd.Microseconds - RecoveryLimit + (InSyncAfter ?? RecoveryLimit));
 }
 
 /// <summary>An action that did not happen, as the start and the end of a sentence.</summary>

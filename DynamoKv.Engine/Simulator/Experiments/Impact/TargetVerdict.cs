@@ -18,6 +18,9 @@ internal enum TargetOutcome
     /// <summary>Clients' waits keep growing in fewer than half of the runs.</summary>
     SometimesOverloaded,
 
+    /// <summary>No request met one of the faults, or the recovery from it.</summary>
+    Untested,
+
     /// <summary>An older version stored some of the runs without all that a verdict needs.</summary>
     NotMeasured,
 }
@@ -45,6 +48,7 @@ internal sealed record TargetVerdict(TargetOutcome Outcome, int Runs)
         TargetOutcome.Missed => "missed",
         TargetOutcome.NoMissYet => $"no miss in {CountedNoun.Format(Runs, "seed")}",
         TargetOutcome.SometimesOverloaded => "overloaded in some runs",
+        TargetOutcome.Untested => "not tested",
         TargetOutcome.NotMeasured => ImpactRow.NotMeasured,
         _ => "not enough requests to tell",
     };
@@ -82,6 +86,11 @@ internal sealed record TargetVerdict(TargetOutcome Outcome, int Runs)
             return new(
                 impact.OverloadedRuns is null ? TargetOutcome.NotMeasured : TargetOutcome.SometimesOverloaded,
                 impact.Runs);
+        }
+
+        if (impact.UntestedFaults.Any())
+        {
+            return new(TargetOutcome.Untested, impact.Runs);
         }
 
         var open = checks.FindAll(check => check.Result != CheckOutcome.Within);

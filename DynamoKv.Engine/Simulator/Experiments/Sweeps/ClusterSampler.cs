@@ -19,7 +19,6 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     private readonly List<ClusterSample> _samples = [];
     private readonly List<(string What, Instant At)> _instantFaults = [];
     private readonly Dictionary<NodeId, int> _backgroundRows = [];
-    private readonly List<(long At, Key Key)> _copies = []; // The log's limit bounds this list.
     private (HashRing Ring, int N)? _comparedPlacement; // Null if every key must be compared again.
     private ImmutableArray<long> _sampledLoads = [];
     private int _nextEventIndex;
@@ -42,6 +41,8 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     public Instant NextSampleTime => new(Math.Min(
         ((run.Now.Microseconds / SeriesIntervalMicroseconds) + 1) * SeriesIntervalMicroseconds,
         _samples.Count < grid.Count ? grid.GetEnd(_samples.Count) : long.MaxValue));
+
+    public CopiedRows Copies { get; } = new();
 
     public IReadOnlyList<ClusterSample> IntervalSamples => _samples;
 
@@ -102,12 +103,8 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     }
 
     /// <summary>Counts the keys that handoff, repair and transfers stored during a finished run's recovery.</summary>
-    public int CountCopiedKeys(RunImpact impact)
-    {
-        var start = run.Now.Microseconds - impact.RecoveryLimit;
-        var end = start + (impact.InSyncAfter ?? impact.RecoveryLimit);
-        return _copies.Where(copy => copy.At >= start && copy.At <= end).DistinctBy(copy => copy.Key).Count();
-    }
+    public int CountCopiedKeys(RunImpact impact) =>
+        Copies.CountKeys(new Instant(run.Now.Microseconds - impact.RecoveryLimit), impact.GetRecoveryEnd(run.Now));
 
     public void AddMetrics(SweepRun result)
     {
@@ -152,7 +149,10 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
                 DrawnNodes.Add(nodes);
                 return;
             case WorldEvent.NodeCrashed: _comparedPlacement = null; return;
-            case TraceEvent.PlanEmptied { IsCommitted: true }: _instantFaults.Add(("Membership change", entry.At)); return;
+            case TraceEvent.PlanEmptied { IsCommitted: true }:
+                _instantFaults.Add(("Membership change", entry.At));
+                Copies.AddChange(entry.At);
+                return;
             case WorldEvent.BitFlipped flipped:
                 _instantFaults.Add(($"Damaged row on {flipped.Node}", entry.At));
                 _comparedPlacement = null;
@@ -163,7 +163,7 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
                 _backgroundRows[node] = _backgroundRows.GetValueOrDefault(node) + 1;
                 if (stored.Reason != StoreReason.Restored)
                 {
-                    _copies.Add((entry.At.Microseconds, stored.Key));
+                    Copies.Add(entry.At, node, stored);
                 }
 
                 break;

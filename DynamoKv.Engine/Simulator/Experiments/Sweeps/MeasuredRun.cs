@@ -48,6 +48,11 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
             Overloads = overloads,
             WaitsGrow = waitsGrow,
             CopiedKeys = _sampler.CountCopiedKeys(impact),
+            BulkCopy = _sampler.Copies.FindLongest(
+                runner.Run.Rebuilds, runner.Run.TransfersEndedAt is not null, impact.GetRecoveryEnd(evidence.EndTime),
+                evidence.EndTime),
+            FaultEffects = new FaultEffectRecorder(evidence, impact, _sampler.IntervalSamples)
+                .Measure(runner.Run.FaultActivities),
             DrawnNodes = _sampler.DrawnNodes.Count > 0 ? [.. _sampler.DrawnNodes] : null,
         };
         metrics = metrics with { Impact = impact };

@@ -214,6 +214,11 @@ internal sealed class SimulationWorld : IDisposable
             return;
         }
 
+        if (receiver.IsPaused)
+        {
+            receiver.Outage?.DelayedMessages += 1;
+        }
+
         var sender = Nodes[arriving.Sender];
         var cause = Log.IsTracing ? Log.AddMessageDelivered(Now, arriving.Cause, arriving.Number, arriving.Sender, arriving.Node) : 0;
         ReplicaRequests?.OnDelivered(arriving.Sender, arriving.Node, (Message)arriving.Payload!);
@@ -237,6 +242,11 @@ internal sealed class SimulationWorld : IDisposable
 
     public void LogDrop(in ScheduledEvent arriving, DropReason reason)
     {
+        if (reason == DropReason.ReceiverDown)
+        {
+            Processes[arriving.Node].Outage?.DroppedMessages += 1;
+        }
+
         if (Log.IsTracing)
         {
             var dropped = new WorldEvent.MessageDropped(arriving.Number, Nodes[arriving.Sender], Nodes[arriving.Node], reason);

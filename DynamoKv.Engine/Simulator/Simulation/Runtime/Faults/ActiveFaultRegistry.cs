@@ -7,6 +7,7 @@ namespace DynamoKv.Engine.Simulation.Runtime.Faults;
 internal sealed class ActiveFaultRegistry(SimulationWorld world)
 {
     private readonly SortedDictionary<string, InjectedFault> _activeFaults = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, INetworkRule> _rules = [];
 
     /// <summary>The names of the active faults, in ordinal order.</summary>
     public ImmutableArray<string> ActiveFaultNames => [.. _activeFaults.Keys];
@@ -40,8 +41,28 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         }
 
         active.Undo();
+        _rules.Remove(fault);
         var healed = new WorldEvent.FaultHealed(fault) { Clock = GetClockReading(active.Fault) };
         world.Log.Add(world.Now, null, active.EventNumber, healed);
+    }
+
+    /// <summary>Counts the messages that an action, which was just applied, affects from now on.</summary>
+    public void Attribute(ScenarioAction action, FaultActivity activity)
+    {
+        if (action is FaultAction fault && _rules.TryGetValue(fault.Fault, out var rule))
+        {
+            world.Network.Attribute(rule, activity);
+        }
+
+        if (action is LinkAction { Bandwidth: not null } link)
+        {
+            world.Links!.Bandwidths.Attribute(link, activity);
+        }
+
+        if (((action as CrashAction)?.Node ?? (action as PauseAction)?.Node) is { } node)
+        {
+            world.GetProcess(node).Outage = activity;
+        }
     }
 
     private ClockReading? GetClockReading(FaultAction action) =>
@@ -52,11 +73,11 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         switch (action)
         {
             case PartitionAction partition:
-                return Apply(BlockedLinksRule.CreatePartition(BuildGroupTable(partition)));
+                return Apply(action, BlockedLinksRule.CreatePartition(BuildGroupTable(partition)));
             case CutAction cut:
-                return Apply(BlockedLinksRule.CreateOneWayCut(world.Nodes[cut.Sender], BuildReceiverTable(cut)));
+                return Apply(action, BlockedLinksRule.CreateOneWayCut(world.Nodes[cut.Sender], BuildReceiverTable(cut)));
             case CutsAction cuts:
-                return Apply(BlockedLinksRule.FromMatrix(BuildCutMatrix(cuts)));
+                return Apply(action, BlockedLinksRule.FromMatrix(BuildCutMatrix(cuts)));
             case LinkAction link:
                 return ApplyLink(link);
             case SlowDiskAction slow:
@@ -89,16 +110,17 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         var rule = new DegradedLinkRule(sender, receiver, link.Delay, link.Loss, link.Duplicate);
         if (link.Bandwidth is null)
         {
-            return Apply(rule);
+            return Apply(link, rule);
         }
 
         // Only the first rule that matches applies, so a rule without an effect would hide other faults.
         var lift = (world.Links ??= new LinkScheduler(world)).Bandwidths.Limit(link);
-        return link is { Delay.IsZero: true, Loss: 0, Duplicate: 0 } ? lift : lift + Apply(rule);
+        return link is { Delay.IsZero: true, Loss: 0, Duplicate: 0 } ? lift : lift + Apply(link, rule);
     }
 
-    private Action Apply(INetworkRule rule)
+    private Action Apply(FaultAction action, INetworkRule rule)
     {
+        _rules[action.Fault] = rule;
         world.Network.AddRule(rule);
         return () => world.Network.RemoveRule(rule);
     }

@@ -56,6 +56,8 @@ internal sealed class FaultScheduler : IScheduledTask
     /// <summary>Returns when a scenario fault ended, or null if it has not started or finished.</summary>
     public Instant? GetEndTime(string fault) => Array.Find(_scenarioFaults, runner => runner.Name == fault)?.EndedAt;
 
+    public IEnumerable<FaultActivity> Activities => _scenarioFaults.Select(runner => runner.Activity);
+
     public IEnumerable<string> UnstartedFaultNames => _scenarioFaults.Where(runner => !runner.HasStarted).Select(runner => runner.Name);
 
     /// <summary>The scenario's faults with an action that did not apply, each with the first reason.</summary>

@@ -28,6 +28,8 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
     public bool CutsClients => fault.What is PlannedAction.Do { Action: ClientCutAction }
         or PlannedAction.Cut { From: NodeSelector.Clients } or PlannedAction.Cut { To: NodeSelector.Clients };
 
+    public FaultActivity Activity { get; } = new(fault.Id);
+
     public bool HasStarted { get; private set; }
 
     /// <summary>The reason for the first action that did not apply, or null if all did.</summary>
@@ -195,6 +197,8 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
         }
 
         _lastEndTime = world.Now;
+        Activity.Windows.Add((world.Now, part.UndoAction is null ? world.Now : world.Now + part.Duration));
+        world.Faults.Attribute(part.StartAction, Activity);
         if (part.UndoAction is null)
         {
             return;

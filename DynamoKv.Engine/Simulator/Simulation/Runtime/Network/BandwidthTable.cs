@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Faults;
 using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Network;
@@ -9,6 +10,7 @@ internal sealed class BandwidthTable(NodeTable nodes, long? nodeRate)
 {
     private readonly List<Port> _ports = [];
     private readonly List<LinkAction> _faults = [];
+    private readonly Dictionary<LinkAction, FaultActivity> _activities = [];
 
     /// <summary>The links that have carried a message, ordered by sender and receiver.</summary>
     public IEnumerable<LinkQueue> Links => _ports.SelectMany(port => port.Links).OfType<LinkQueue>();
@@ -38,8 +40,21 @@ internal sealed class BandwidthTable(NodeTable nodes, long? nodeRate)
         return () =>
         {
             _faults.Remove(fault);
+            _activities.Remove(fault);
             UpdateRates();
         };
+    }
+
+    /// <summary>Counts the messages that a fault's limit slows down.</summary>
+    public void Attribute(LinkAction fault, FaultActivity activity) => _activities[fault] = activity;
+
+    public void CountMessage(int sender, int receiver)
+    {
+        foreach (var (fault, activity) in _activities)
+        {
+            var (from, to) = (nodes[sender], nodes[receiver]);
+            activity.DelayedMessages += (fault.Sender ?? from) == from && (fault.Receiver ?? to) == to ? 1 : 0;
+        }
     }
 
     private static bool HasBandwidth(PlannedAction action) =>

@@ -12,6 +12,9 @@ internal sealed class LinkScheduler(SimulationWorld world) : IScheduledTask
     private static readonly TimeSpan RetransmitAfter = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan CloseAfter = TimeSpan.FromSeconds(6); // As a real link does.
 
+    // A latency is measured with small messages, so it already includes their time on a fast link.
+    private static readonly TimeSpan NegligibleWait = TimeSpan.FromMicroseconds(50);
+
     public BandwidthTable Bandwidths { get; } = new(world.Nodes, world.Scenario.Network.Bandwidth);
 
     /// <inheritdoc cref="LinkQueue.GetDelay"/>
@@ -29,10 +32,12 @@ internal sealed class LinkScheduler(SimulationWorld world) : IScheduledTask
             return;
         }
 
+        Bandwidths.CountMessage(sender, receiver);
         var (link, bytes) = (Bandwidths.GetLink(sender, receiver), MessageSize.Of(message));
         if (link.TrySend(bytes, now) is { } departure)
         {
-            network.Send(sender, receiver, message, now, cause, departure - now);
+            var wait = departure - now;
+            network.Send(sender, receiver, message, now, cause, wait < NegligibleWait ? TimeSpan.Zero : wait);
         }
         else if (link.HasRoomFor(bytes))
         {

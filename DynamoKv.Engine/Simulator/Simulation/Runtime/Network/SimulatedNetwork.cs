@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Logging;
+using DynamoKv.Engine.Simulation.Runtime.Faults;
 using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Network;
@@ -16,6 +17,7 @@ internal sealed class SimulatedNetwork
     private readonly DeterministicRandom _rootRandom;
     private readonly Dictionary<long, LinkModel> _linkModels = [];
     private readonly List<INetworkRule> _rules = [];
+    private readonly Dictionary<INetworkRule, FaultActivity> _activities = [];
     private readonly Dictionary<(int Sender, int Receiver), LinkLatency> _links = [];
     private long _lastMessageNumber;
     private TimeSpan? _medianLatency;
@@ -35,7 +37,14 @@ internal sealed class SimulatedNetwork
     /// </summary>
     public void AddRule(INetworkRule rule) => _rules.Insert(rule is BlockedLinksRule ? 0 : _rules.Count, rule);
 
-    public void RemoveRule(INetworkRule rule) => _rules.Remove(rule);
+    public void RemoveRule(INetworkRule rule)
+    {
+        _rules.Remove(rule);
+        _activities.Remove(rule);
+    }
+
+    /// <summary>Counts the messages that a rule drops or delays.</summary>
+    public void Attribute(INetworkRule rule, FaultActivity activity) => _activities[rule] = activity;
 
     public bool IsCut(int sender, int receiver)
     {
@@ -52,7 +61,7 @@ internal sealed class SimulatedNetwork
 
     /// <summary>Returns the delay that faults would add to a message, or null if one would drop it.</summary>
     public TimeSpan? DrawFaultDelay(int sender, int receiver, DeterministicRandom random) =>
-        EvaluateRules(sender, receiver, random) is { Action: not DeliveryAction.Drop } decision ? decision.Delay : null;
+        EvaluateRules(sender, receiver, random, isMessage: false) is { Action: not DeliveryAction.Drop } decision ? decision.Delay : null;
 
     /// <summary>Logs a message and schedules its delivery, or logs its loss.</summary>
     /// <param name="wait">The time until the message departs.</param>
@@ -98,11 +107,15 @@ internal sealed class SimulatedNetwork
         var model = GetLinkModel(sender, receiver);
         var fault = EvaluateRules(sender, receiver, model.FaultRandom);
         var (original, copy) = model.DrawArrivals(queued.Message, departure, fault);
-        if (_log.IsTracing && original != queued.ExpectedAt)
+        if (_log.IsTracing)
         {
             var (from, to) = (_nodes[sender], _nodes[receiver]);
             _log.Add(now, null, queued.Entry, original is { } corrected
-                ? new WorldEvent.MessageDelayed(queued.Number, from, to, corrected) { IsByBandwidth = true }
+                ? new WorldEvent.MessageDelayed(queued.Number, from, to, corrected)
+                {
+                    IsByBandwidth = true,
+                    Waited = departure - queued.SentAt,
+                }
                 : new WorldEvent.MessageDropped(queued.Number, from, to, DropReason.Loss));
         }
 
@@ -139,13 +152,19 @@ internal sealed class SimulatedNetwork
             _options, _nodes[sender], _nodes[receiver], _links.GetValueOrDefault((sender, receiver)), _rootRandom);
     }
 
-    private DeliveryDecision EvaluateRules(int sender, int receiver, DeterministicRandom random)
+    private DeliveryDecision EvaluateRules(int sender, int receiver, DeterministicRandom random, bool isMessage = true)
     {
         foreach (var rule in _rules)
         {
             var decision = rule.Evaluate(sender, receiver, random);
             if (decision.Action != DeliveryAction.Pass)
             {
+                if (isMessage && _activities.TryGetValue(rule, out var activity))
+                {
+                    activity.DroppedMessages += decision.Action == DeliveryAction.Drop ? 1 : 0;
+                    activity.DelayedMessages += decision is { Action: not DeliveryAction.Drop, Delay.Ticks: > 0 } ? 1 : 0;
+                }
+
                 return decision;
             }
         }

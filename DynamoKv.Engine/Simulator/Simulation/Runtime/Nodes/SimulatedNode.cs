@@ -34,6 +34,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>True if the node will start on an empty disk that may have replaced another.</summary>
     public bool IsDiskErased { get; set; }
 
+    /// <summary>The planned fault that has crashed or paused the node, if any.</summary>
+    public Faults.FaultActivity? Outage { get; set; }
+
+    public RebuildTimes Rebuilds { get; } = new();
+
     public bool IsAuditing => _node?.Scope.Recovery.IsAuditing == true;
 
     public DiskFaults DiskFaults { get; } = new();
@@ -60,13 +65,14 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>Starts a new incarnation. The cause is the triggering log event's number, or 0 for none.</summary>
     public void Start(long cause)
     {
-        _incarnation++;
+        (_incarnation, Outage) = (_incarnation + 1, null);
         Clock.Reset();
         var store = OpenStore();
         if (IsDiskErased && Profile.Has(ProtocolFeatures.ReplicaRebuild))
         {
             ReplicaRebuild.Mark(store);
             store.Commit();
+            Rebuilds.Begin(world.Now);
             DiskFaults.Metadata = DiskMetadata.Empty.WithNote(ReplicaRebuild.MarkerName, [1]);
         }
 
@@ -136,7 +142,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     public void Resume()
     {
-        IsPaused = false;
+        (IsPaused, Outage) = (false, null);
         WorkCheckpoints.Add((world.Now.Microseconds, MeasureWork()));
         Log(0, new WorldEvent.NodeResumed(id));
         if (_isCommitDue)
@@ -354,6 +360,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         {
             _hasSentBeforeCommit = false;
             world.PlannedChanges.OnCommitted(_node!);
+            Rebuilds.OnCommitted(_node!, world.Now);
             _batch.ReleaseOutputs(this);
             return;
         }

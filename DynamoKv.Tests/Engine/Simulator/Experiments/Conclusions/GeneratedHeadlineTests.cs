@@ -25,7 +25,7 @@ public sealed class GeneratedHeadlineTests
                 var random = new DeterministicRandom(seed);
                 var table = Generate(random);
 
-                var (headline, subhead) = WriteTable(table, [.. Enumerable.Repeat("Verdict.", random.NextInt32(4))]);
+                var (headline, subhead) = WriteTable(table);
 
                 stated.UnionWith(HeadlineChecker.Check(table, headline, subhead));
             },
@@ -116,14 +116,15 @@ public sealed class GeneratedHeadlineTests
 
     private static string WriteRows(IEnumerable<ImpactRow> rows)
     {
-        var (headline, subhead) = WriteTable(new ImpactTable([.. rows], IsComplete: true), verdict: []);
+        var (headline, subhead) = WriteTable(new ImpactTable([.. rows], IsComplete: true));
         return $"{headline} {subhead}".Trim();
     }
 
-    private static (string Headline, string? Subhead) WriteTable(ImpactTable table, ImmutableArray<string> verdict)
+    private static (string Headline, string? Subhead) WriteTable(ImpactTable table)
     {
         var names = new CellNames([.. table.Rows.Select(row => row.Cell)]);
-        return new HeadlineWriter(table, names).Write(verdict, new HeadlineClaims(table, names).Select());
+        var (answer, remainder) = new HeadlineWriter(table, names).Write(new HeadlineClaims(table, names).Select());
+        return (string.Join(' ', answer), remainder.IsEmpty ? null : string.Join(' ', remainder));
     }
 
     // These rows have no values per seed, so their intervals decide.

@@ -36,7 +36,6 @@ internal sealed class HeadlineChecker(ImpactTable table, Harm harm)
     public static List<Harm> Check(ImpactTable table, string headline, string? subhead)
     {
         var text = $"{headline} {subhead}".Trim();
-        Assert.InRange(Regex.Count(text, @"\.( |$)"), 1, HeadlineWriter.MaxSentences);
         Assert.NotEqual(
             Regex.IsMatch(text, @"(?<!lost per run(?: \([^)]*\))?), against "),
             text.Contains("differs significantly", StringComparison.Ordinal));

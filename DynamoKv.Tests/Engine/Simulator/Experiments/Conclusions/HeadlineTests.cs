@@ -17,7 +17,7 @@ public sealed class HeadlineTests
         {
             var conclusion = Run(Generate(new DeterministicRandom(seed))).Conclude();
 
-            seen.UnionWith(HeadlineChecker.Check(conclusion.Table, conclusion.Headline, conclusion.Subhead));
+            seen.UnionWith(HeadlineChecker.Check(conclusion.Table, conclusion.Headline, string.Join(' ', conclusion.Findings)));
             Assert.All(
                 from row in conclusion.Table.Rows
                 from p99 in ImpactColumns.All

@@ -113,7 +113,8 @@ public sealed class ImpactMarkTests
         var baseline = row[Harm.StaleReads].BaselineText;
         Assert.Equal("No request failed, and no lost write was seen.", conclusion.Headline);
         Assert.Equal(
-            $"{row[Harm.StaleReads].Amount} of reads are stale ({baseline} without the fault).", conclusion.Subhead);
+            $"{row[Harm.StaleReads].Amount} of reads are stale ({baseline} without the fault).",
+            Assert.Single(conclusion.Findings));
         Assert.Equal($"normally {baseline}", new ImpactCell(row, Harm.StaleReads).Lines[1].Text);
     }
 

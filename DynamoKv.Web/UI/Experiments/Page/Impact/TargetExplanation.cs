@@ -27,6 +27,7 @@ internal sealed class TargetExplanation(ImpactRow row, TargetVerdict verdict)
     {
         { Outcome: TargetOutcome.Met } => ImpactText.TargetMet,
         { Outcome: TargetOutcome.NoMissYet } => TextTemplate.Format(ImpactText.TargetNoMissYet, verdict.SeedsNeeded),
+        { Outcome: TargetOutcome.Untested } => ImpactText.TargetUntested,
         { Outcome: TargetOutcome.NotMeasured } => row.Impact is null ? ImpactText.NotMeasured : SweepRunUpgrade.Notice,
         { Outcome: TargetOutcome.Undecided, SeedsNeeded: { } seeds } =>
             TextTemplate.Format(ImpactText.TargetUndecided, TargetVerdict.FormatSeeds(seeds)),

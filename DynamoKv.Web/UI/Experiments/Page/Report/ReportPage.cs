@@ -93,9 +93,18 @@ internal sealed class ReportPage
     {
         var names = section.ListRowNames();
         AppendElement("p", section.Conclusion?.Headline ?? "", "headline");
-        AppendElement("p", section.Conclusion?.Subhead ?? "", "subhead");
+        foreach (var finding in section.Conclusion?.Findings ?? [])
+        {
+            AppendElement("p", finding, "subhead");
+        }
+
         AppendElement("p", section.File.Explanation);
         AppendElement("p", string.Join(' ', section.Conclusion?.Notes ?? []));
+        foreach (var line in section.Conclusion?.FaultLines ?? [])
+        {
+            AppendElement("p", line);
+        }
+
         string[] warnings = [.. section.Conclusion?.Warnings ?? [], .. ModelWarnings.Describe(section.Report.Cells)];
         foreach (var warning in warnings)
         {
