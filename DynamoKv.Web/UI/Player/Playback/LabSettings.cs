@@ -9,10 +9,13 @@ namespace DynamoKv.Web.UI.Player.Playback;
 internal sealed record LabSettings(
     int NodeCount, Quorum Quorum, bool IsSloppy, double BaseLatency, double? Rate, LinkAction? NetworkFault)
 {
-    public const string NetworkFaultName = "network";
+    public const string NetworkFaultName = "network", BandwidthFaultName = "bandwidth";
 
     /// <summary>The quorum that the cluster is leaving for <see cref="Quorum"/>, or null if none.</summary>
     public Quorum? OutgoingQuorum { get; init; }
+
+    /// <summary>The active fault with which the latency control limits what a node receives, if any.</summary>
+    public LinkAction? BandwidthFault { get; init; }
 
     public ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
 

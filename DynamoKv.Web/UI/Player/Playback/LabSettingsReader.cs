@@ -36,6 +36,9 @@ internal sealed class LabSettingsReader(IClusterSession session)
                 && LabSettings.IsNetworkFault(link)))
         {
             OutgoingQuorum = quorums.NextQuorum == quorums.Quorum ? null : quorums.Quorum,
+            BandwidthFault = applied.OfType<LinkAction>().LastOrDefault(link => link.Receiver is not null
+                && state.Snapshot.Faults.ContainsKey(link.Fault)
+                && link.Fault.StartsWith(LabSettings.BandwidthFaultName, StringComparison.Ordinal)),
             Profile = session.Scenario?.Cluster.Profile ?? ProtocolProfile.Production,
         };
     }
@@ -44,8 +47,8 @@ internal sealed class LabSettingsReader(IClusterSession session)
     {
         var added = (AuthorizedRun.Unwrap(session) as SimulationSession)?.ReadInterventions(_readCount) ?? [];
         _readCount += added.Length;
-        _changes.AddRange(
-            added.Where(change => change.Action is LoadAction or LinkAction { Sender: null, Receiver: null }));
+        _changes.AddRange(added.Where(change =>
+            change.Action is LoadAction or LinkAction { Sender: null, Receiver: null } or LinkAction { Bandwidth: not null }));
         return _changes.Where(change => state.IsAtHead || change.At <= state.Now);
     }
 }

@@ -29,6 +29,7 @@ internal sealed class BundledExperiment(string folder, string name, params strin
         new("questions", "a-data-center-is-lost") { Seeds = 5 },
         new("questions", "a-clock-is-wrong"),
         new("questions", "a-node-joins"),
+        new("questions", "a-rebuild-over-a-slow-link", "get_mean_ms"),
         new("paper", "mean-and-tail-latency", "put_p99_ms", "put_mean_ms"),
         new("paper", "write-buffering", "put_mean_ms"),
         new("paper", "nodes-out-of-balance", "nodes_out_of_balance", "operations_a_second"),

@@ -35,7 +35,7 @@ public sealed class BundledExperimentTests
 
         Assert.Equal(expected, page.Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
         Assert.All(
-            [conclusion.Headline, conclusion.Subhead],
+            [conclusion.Headline, .. conclusion.Findings],
             quoted => Assert.Contains(page, line => line.Contains($"\"{quoted}\"", StringComparison.Ordinal)));
     }
 
@@ -239,6 +239,17 @@ public sealed class BundledExperimentTests
         }).ToList();
 
         Assert.True(firstRequests[0] + TimeSpan.FromSeconds(5) < firstRequests[1], string.Join(", ", firstRequests));
+    }
+
+    [Fact]
+    [Explains("a-rebuild-over-a-slow-link")]
+    public void A_limit_on_recovery_lengthens_the_rebuild_but_reads_are_prompt_without_it()
+    {
+        var rebuild = Find("a-rebuild-over-a-slow-link");
+        var times = rebuild.Table.Rows.Select(row => row.Impact!.BulkCopies!.Seconds).ToList();
+
+        Assert.True(times[1] > 3 * times[0], string.Join(", ", times));
+        Assert.All([0, 1], row => Assert.InRange(rebuild.GetImpact(row, Harm.ReadLatency), 8, 30));
     }
 
     [Fact]

@@ -62,6 +62,7 @@ internal static class FaultPhrases
         PlannedAction.ShapedPartition => FaultLaneText.AddPartition,
         PlannedAction.Link link =>
             link is { Loss: > 0, Delay.IsZero: true, Bandwidth: null } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
+            : link is { Loss: 0, Delay.IsZero: true, Bandwidth: { } rate } ? ByteSizeText.FormatRate(rate)
             : link.Loss == 0 && (!link.Delay.IsZero || link.Bandwidth is not null) ? FaultLaneText.AddSlowLinks
             : FaultLaneText.BadLinks,
         _ => fault.Id,

@@ -83,6 +83,8 @@ internal static class FaultSettings
             PlannedAction.SlowNode { Times: not null } =>
                 [new($"{path}.slow.times", FaultLaneText.Slowdown, "1", "2", "10", "50")],
             PlannedAction.SlowNode => [CreateDelay($"{path}.slow.by")],
+            PlannedAction.Link { Bandwidth: not null } =>
+                [new($"{path}.link.bandwidth", FaultLaneText.LinkBandwidth, "", "100kbit/s", "1Mbit/s", "10Mbit/s")],
             PlannedAction.Link =>
             [
                 ExperimentSettings.Loss with { Path = $"{path}.link.loss" },

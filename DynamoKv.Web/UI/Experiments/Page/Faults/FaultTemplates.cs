@@ -8,6 +8,7 @@ namespace DynamoKv.Web.UI.Experiments.Page.Faults;
 internal static class FaultTemplates
 {
     private const int RackCount = 3;
+    private const long LowBandwidth = 125_000; // 1 Mbit/s
 
     private static readonly Latency DefaultServiceTime = Latency.Constant(TimeSpan.FromMilliseconds(1));
 
@@ -24,6 +25,7 @@ internal static class FaultTemplates
         (FaultLaneText.AddSlowNode, AddSlowNode),
         (FaultLaneText.AddLossyLinks, file => Add(file, "loss", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.Zero), 0.05))),
         (FaultLaneText.AddSlowLinks, file => Add(file, "delay", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.FromMilliseconds(50))))),
+        (FaultLaneText.AddLowBandwidth, AddLowBandwidth),
         (FaultLaneText.AddClockSkew, file => Add(file, "clock", new PlannedAction.Clock(PickNode(file), TimeSpan.FromSeconds(-5)))),
         (FaultLaneText.AddJoin, AddJoin),
         (FaultLaneText.AddLeave, file => Add(file, "leave", new PlannedAction.Leave(PickNode(file)))),
@@ -110,10 +112,17 @@ internal static class FaultTemplates
                 : fault;
     }
 
+    private static ScenarioFile AddLowBandwidth(ScenarioFile file) => Add(
+        file, "bandwidth",
+        new PlannedAction.Link(null, PickNode(file), Latency.Constant(TimeSpan.Zero)) { Bandwidth = LowBandwidth });
+
     // A node with unlimited capacity cannot be several times slower.
     private static ScenarioFile AddSlowNode(ScenarioFile file)
     {
-        var service = file.Cluster.Service ?? new ServiceOptions(DefaultServiceTime) { Background = DefaultServiceTime };
+        var service = file.Cluster.Service ?? new ServiceOptions(DefaultServiceTime)
+        {
+            Background = DefaultedField.GetRowTime(DefaultServiceTime),
+        };
         return Add(
             file with { Cluster = file.Cluster with { Service = service } }, "slow",
             new PlannedAction.SlowNode(PickNode(file), Latency.Constant(TimeSpan.Zero)) { Times = 10 });

@@ -49,6 +49,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         "workload.retry.max" when File.Workload?.Retry is { } retry => TextTemplate.Format("{0}", retry.Max),
         "cluster.service.background" =>
             File.Cluster.Service?.Background is { } time ? ScenarioValueFormatter.FormatDelay(time) : setting.Default,
+        "network.bandwidth" => DefaultedField.Bandwidth.Format(File)!,
         "workload.retry.timeout" when File.Workload?.Retry is { } retry => ScenarioValueFormatter.FormatDuration(retry.Timeout),
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
         "cluster.hints.window" when File.Cluster.Features.ApplyTo(File.Cluster.Profile).Has(ProtocolFeatures.SafeHints) =>

@@ -54,6 +54,12 @@ internal static class ExperimentSettings
 
     public static ExperimentSetting Loss { get; } = new("network.loss", SetupText.Loss, "0", "0", "0.01", "0.05", "0.2");
 
+    public static ExperimentSetting Bandwidth { get; } = new(
+        "network.bandwidth", SetupText.Bandwidth, "unlimited", "10Mbit/s", "100Mbit/s", "1Gbit/s", "unlimited");
+
+    public static ExperimentSetting ValueSize { get; } = new(
+        "workload.put.value_bytes", SetupText.ValueSize, "0", "0", "1000", "10000", "100000");
+
     /// <summary>The time per request. An empty value stands for unlimited capacity.</summary>
     public static ExperimentSetting Capacity { get; } = new("cluster.service.time", SetupText.ServiceTime, "", "", "1ms", "2ms", "5ms", "10ms")
     {
@@ -138,6 +144,7 @@ internal static class ExperimentSettings
         (SetupText.RetryPolicy, RetryPolicy),
         (SetupText.ClientInstances, ClientInstances),
         (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")),
+        (SetupText.RecoveryLimit, new("cluster.recovery_rate", SetupText.RecoveryRate, "unlimited", "unlimited", "2Mbit/s", "20Mbit/s")),
         (SetupText.Tokens, new("cluster.ring.tokens", SetupText.TokensPerNode, "150", "1", "8", "150")),
         (SetupText.Strategy, new("cluster.ring.strategy", SetupText.PartitioningStrategy, "1", "1", "2", "3")
         {
@@ -157,8 +164,8 @@ internal static class ExperimentSettings
     /// <summary>Lists the settings that the Compare menu offers for a scenario.</summary>
     public static IEnumerable<ExperimentSetting> GetComparable(ScenarioFile file) =>
     [
-        W, R, N, Sloppy, Nodes, Profile, Latency, Loss, Capacity, Background, Rate, Mix, KeyCount, Popularity,
-        .. More.Select(one => one.Setting), .. file.Faults.SelectMany(fault => FaultSettings.GetComparable(fault, file)),
+        W, R, N, Sloppy, Nodes, Profile, Latency, Loss, Bandwidth, ValueSize, Capacity, Background, Rate, Mix, KeyCount,
+        Popularity, .. More.Select(one => one.Setting), .. file.Faults.SelectMany(fault => FaultSettings.GetComparable(fault, file)),
     ];
 
     /// <summary>Returns the setting of a swept path. An unknown path is shown as it is written.</summary>

@@ -26,6 +26,11 @@ internal static partial class SettingNotation
             return measured;
         }
 
+        if (setting == ExperimentSettings.ValueSize && ByteRateText.TryParse($"{text.Replace("bytes", "B", StringComparison.Ordinal)}/s", out var bytes))
+        {
+            return bytes.ToString(CultureInfo.InvariantCulture);
+        }
+
         var amount = Compact(AmountRegex().Match(text).Value);
         string[] candidates = amount.Length == 0
             ? known
@@ -73,7 +78,7 @@ internal static partial class SettingNotation
     [GeneratedRegex(@"^-?[\d.]*[1-9][\d.]*(?<unit>us|ms|s|m|h|d)$")]
     private static partial Regex DurationRegex();
 
-    [GeneratedRegex(@"(?<=\d)\s+(?=" + UnitPattern + @"|/s\b)")]
+    [GeneratedRegex(@"(?<=\d)\s+(?=" + UnitPattern + @"|/s\b|[kKMG]?i?(?:bit|B)/s\b)")]
     private static partial Regex SpaceBeforeUnitRegex();
 
     [GeneratedRegex(@"(?<![\d.,])[1-9]\d{0,2}(?:,\d{3})+(?!\d)")]
