@@ -43,11 +43,16 @@ internal static class DependentFields
         }
 
         // Limited capacity also applies to recovery, unless the scenario already says otherwise.
-        if (path.Equals(ServiceTime, StringComparison.OrdinalIgnoreCase) && file.Cluster.Service is null)
+        if (path.Equals(ServiceTime, StringComparison.OrdinalIgnoreCase) && file.Cluster.Service is null
+            && !HasProductionDefaults(file))
         {
             yield return ("cluster.service.background", value);
         }
     }
+
+    private static bool HasProductionDefaults(ScenarioFile file) =>
+        file.Version != ScenarioMigration.OldestFormat && file.Cluster.Profile == ProtocolProfile.Production
+        && !file.Sweep.Any(axis => SweepPath.Overlaps(axis.Path, "cluster.profile"));
 
     private static int? ReadCount(string text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var count) && count > 0 ? count : null;
