@@ -16,8 +16,8 @@ workload:
   clients: auto
   rate: { open: 20/s }
   keys: { count: 1000, preload: true, placement: per_seed }
-  mix: { get: 1 }
-  put: { value_bytes: 8000 }
+  mix: { get: 0.9, put: 0.1 }
+  put: { value_bytes: 8000, modify: replace }
 faults:
   - { id: disk, at: 5s, for: 1s, crash: { node: C, lose: disk } }
 repeat: 10

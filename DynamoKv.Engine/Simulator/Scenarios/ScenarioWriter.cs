@@ -21,6 +21,19 @@ public static class ScenarioWriter
     internal static TextNode.Mapping WriteTree(ScenarioFile file) => (TextNode.Mapping)YamlText.Parse(
         WriteWithBasicDefaults(ProductionDefaults.PrepareToWrite(file, isEdited: true)));
 
+    /// <summary>Returns the text whose hash identifies the results that 0.13.0 stored for a scenario.</summary>
+    internal static string WriteAsRelease13(ScenarioFile file)
+    {
+        var old = ProductionDefaults.PrepareToWrite(ProductionDefaults.AsInRelease13(file), isEdited: false);
+        return WriteWithBasicDefaults(old with
+        {
+            Network = old.Network with { StatedFields = [] },
+            Workload = old.Workload is { } workload
+                ? workload with { StatedFields = workload.StatedFields.Remove(DefaultedField.Preload.Path) }
+                : null,
+        });
+    }
+
     /// <summary>Omits the basic defaults, as the texts do whose hashes identify older stored results.</summary>
     internal static string WriteWithBasicDefaults(ScenarioFile file) =>
         string.Concat(ScenarioGrammar.File.FormatLines(file)!.Select(line => $"{line}\n"));

@@ -16,6 +16,7 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
     {
         var basic = ProductionDefaults.Remove(GetSetup(cell));
         return ScenarioMigration.ListOldestTexts(basic).Prepend(ScenarioWriter.WriteWithBasicDefaults(basic))
+            .Prepend(ScenarioWriter.WriteAsRelease13(GetSetup(cell)))
             .Select(text => Hash(text, cell)).Prepend(HashSetup(cell));
     }
 

@@ -118,7 +118,7 @@ internal sealed class MainRunSupervisor
             return StartNew(null);
         }
 
-        var file = ScenarioReader.Read(archive.GetScenarioText(stored.Id)!).File;
+        var file = ScenarioReader.ReadStored(archive.GetScenarioText(stored.Id)!).File;
         if (GetReasonNotToRestore(stored, file) is { } reason)
         {
             return StartNew($"A new cluster was started because {reason}. {DescribeArchiveLocation(stored)}");

@@ -181,7 +181,8 @@ internal sealed class PeerLink : IAsyncDisposable
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
         (_rejection, _sender) = (null, sender);
         Counters.RecordConnection();
-        _dependencies.Context.Monitor.ReportOutbound(new TransportNotice(TransportNoticeKind.Connected, _peer, $"Connected to {_peer} at {GrpcCall.GetEffectiveAddress(address, _dependencies.Options)}."));
+        var notice = $"Connected to {_peer} at {GrpcCall.GetEffectiveAddress(address, _dependencies.Options)}.";
+        _dependencies.Context.Monitor.ReportOutbound(new TransportNotice(TransportNoticeKind.Connected, _peer, notice));
         try
         {
             await sender.RunAsync(_stopping.Token, _lifetime.Token).ConfigureAwait(false);

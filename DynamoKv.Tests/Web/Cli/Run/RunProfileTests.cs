@@ -40,7 +40,8 @@ public sealed class RunProfileTests : IDisposable
         Assert.Single(
             output.Split('\n'),
             "old: The file is in format 1. 'dynamokv: 2' would change cluster.profile from plain to production, "
-            + "and workload.keys.placement from fixed to per_seed.");
+            + "workload.keys.placement from fixed to per_seed, workload.keys.preload from false to true, "
+            + "and network.bandwidth from unlimited to 1Gbit/s.");
     }
 
     [Theory]
@@ -94,8 +95,8 @@ public sealed class RunProfileTests : IDisposable
         var (_, output, _) =
             await RunCommandWorkspace.RunAsync(Write("cluster: { profile: plain }", "a"), Write("", "b"));
 
-        Assert.Contains(
-            "\na: Protocol: as in the paper.\nb: Protocol: as real nodes.\n", output, StringComparison.Ordinal);
+        Assert.Contains("\na: Protocol: as in the paper.\n", output, StringComparison.Ordinal);
+        Assert.Contains("\nb: Protocol: as real nodes.\n", output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -102,7 +102,7 @@ public sealed class RealRunSupportTests
 
     [Fact]
     public void Refuses_a_bandwidth_of_the_network() => Assert.StartsWith(
-        "network.bandwidth: ", Assert.Single(RealRunSupport.FindProblems(Read("network: { bandwidth: 1Gbit/s }"))),
+        "network.bandwidth: ", Assert.Single(RealRunSupport.FindProblems(Read("network: { bandwidth: 9Mbit/s }"))),
         StringComparison.Ordinal);
 
     [Fact]

@@ -81,6 +81,25 @@ public sealed class ClusterControlsTests : LabTestBase
 
     [Slow]
     [Fact]
+    public async Task A_limit_on_bandwidth_moves_between_nodes_and_can_be_lifted()
+    {
+        Open();
+        string[] ListLimitedNodes() =>
+        [
+            .. Harness.Main.Current.Head.Faults.Values
+                .Select(fault => (fault.Link!.Sender ?? fault.Link.Receiver)!.Value.Value),
+        ];
+
+        await ChooseAsync("lab-network", "Bandwidth of A", "16 kbit/s");
+        Assert.Equal(["A", "A"], ListLimitedNodes());
+        await ChooseAsync("lab-network", LabControlText.LimitedNode, "C");
+        Assert.Equal(["C", "C"], ListLimitedNodes());
+        await ChooseAsync("lab-network", "Bandwidth of C", LabControlText.Unlimited);
+
+        Assert.Empty(ListLimitedNodes());
+    }
+
+    [Fact]
     public async Task Changes_follow_the_cursor_and_replay_from_a_link()
     {
         Open();

@@ -53,12 +53,13 @@ public sealed class QuestionNextStepTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_real_run_refuses_only_simulated_processing_time_and_clients_that_follow_a_join(string name) =>
+    public void A_real_run_refuses_only_simulated_capacity_and_clients_that_follow_a_join(string name) =>
         Assert.All(ReadCells(name).Select(cell => cell.File), file =>
         {
             var impossible = file.Faults.Where(fault => fault.What is PlannedAction.SlowNode)
                 .Select(fault => $"faults.{fault.Id}")
-                .Concat(file.Workload is { FollowsMembership: true } ? ["workload.follow_membership"] : []);
+                .Concat(file.Workload is { FollowsMembership: true } ? ["workload.follow_membership"] : [])
+                .Concat(file.Network.Options.Bandwidth < DefaultedField.UsualBandwidth ? ["network.bandwidth"] : []);
 
             Assert.Equal(
                 file.Cluster.Service is null ? impossible : impossible.Prepend("cluster.service"),

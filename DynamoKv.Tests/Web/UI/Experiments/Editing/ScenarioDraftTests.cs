@@ -80,6 +80,8 @@ public sealed class ScenarioDraftTests
                 - A
                 - B
                 - C
+            network:
+              bandwidth: 1Gbit/s
             # the end
 
             """, draft.Text);
@@ -93,7 +95,7 @@ public sealed class ScenarioDraftTests
         var draft = new ScenarioDraft("""{ "dynamokv": 2, "name": "x", "until": "20s" }""");
         draft.ApplyFormEdit(file => file with { Seed = 7 });
 
-        Assert.Equal("dynamokv: 2\nname: x\nseed: 7\nuntil: 20s\n", draft.Text);
+        Assert.Equal("dynamokv: 2\nname: x\nseed: 7\nuntil: 20s\nnetwork:\n  bandwidth: 1Gbit/s\n", draft.Text);
     }
 
     [Fact]

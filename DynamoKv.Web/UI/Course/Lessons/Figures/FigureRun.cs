@@ -16,6 +16,7 @@ internal sealed class FigureRun : IDisposable
         var file = ScenarioReader.Require(
             "dynamokv: 2\nname: figure\nuntil: 1m\n" + sections.Replace("KEY", $"'{Key}'", StringComparison.Ordinal));
         file = file with { Cluster = file.Cluster with { Profile = ProtocolProfile.Plain } };
+        file = DefaultedField.Bandwidth.SetDefault(DefaultedField.Preload.SetDefault(file));
         _runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
     }
 
