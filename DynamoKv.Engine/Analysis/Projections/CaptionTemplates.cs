@@ -67,7 +67,7 @@ internal static class CaptionTemplates
     public const string DroppedByPartition = "The network partition blocks a message from {0} to {1}.";
     public const string DroppedReceiverDown = "A message from {0} is lost because {1} is down.";
     public const string DroppedManually = "The message from {0} to {1} is dropped manually.";
-    public const string DelayedByBandwidth = "The message from {0} to {1} is late, because it waited {2} for bandwidth.";
+    public const string DelayedByBandwidth = "The message from {0} to {1} is {2} late, because it must wait for bandwidth.";
     public const string DelayedManually = "The message from {0} to {1} is delayed manually.";
     public const string CrashedWithDiskIntact = "{0} crashes. Its disk is intact.";
     public const string CrashedWithPowerLoss = "{0} loses power. Data not yet synced to disk is lost.";

@@ -6,14 +6,12 @@ namespace DynamoKv.Engine.Projections;
 
 internal static class WorldNarration
 {
-    private const int MinCaptionedWaitMilliseconds = 5;
-
     public static Narration.CaptionDraft? DescribeEvent(WorldEvent worldEvent, ClusterSnapshot before) => worldEvent switch
     {
         WorldEvent.MessageDropped dropped => DescribeDroppedMessage(dropped, before.InFlight.GetValueOrDefault(dropped.Number)?.Message),
         WorldEvent.MessageDelayed { IsByBandwidth: false } delayed =>
             CreateFaultCaption(FillTemplate(DelayedManually, delayed.Sender, delayed.Receiver)),
-        WorldEvent.MessageDelayed { Waited.TotalMilliseconds: >= MinCaptionedWaitMilliseconds } queued =>
+        WorldEvent.MessageDelayed queued when queued.Waited >= WorldEvent.MessageDelayed.MinNoticeableWait =>
             DescribeQueuedMessage(queued, before.InFlight.GetValueOrDefault(queued.Number)?.Message),
         WorldEvent.NodeCrashed { IsRollback: true } crashed =>
             CreateFaultCaption(FillTemplate(RolledBack, crashed.Node)),

@@ -19,12 +19,15 @@ public closed partial record WorldEvent : TraceEvent
     /// <summary>An in-flight message has a new arrival time, because it was delayed or waited for bandwidth.</summary>
     public sealed record MessageDelayed(long Number, NodeId Sender, NodeId Receiver, Instant ArrivesAt) : WorldEvent
     {
-        /// <summary>True if the message has left its link's queue, and the time replaces an estimate.</summary>
+        /// <summary>The shortest wait for bandwidth that gets a caption.</summary>
+        internal static readonly TimeSpan MinNoticeableWait = TimeSpan.FromMilliseconds(5);
+
+        /// <summary>True if the message waited for bandwidth. The time may replace an estimate.</summary>
         [JsonInclude]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         internal bool IsByBandwidth { get; init; }
 
-        /// <summary>How long the message was in that queue.</summary>
+        /// <summary>How long the message waited for bandwidth.</summary>
         [JsonInclude]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         internal TimeSpan Waited { get; init; }

@@ -134,7 +134,7 @@ internal static class ScenarioMigration
             .Select(one => $"{one.Default.Path} from {one.Default.Old} to {one.Default.New}")
             .Concat(DescribeProductionDefaults(root)).ToList();
         return $"The file is in format {OldestFormat}. 'dynamokv: {ScenarioFile.Language}' would change "
-            + $"{(changes.Count == 0 ? "nothing" : string.Join(", and ", changes))}.";
+            + $"{(changes.Count == 0 ? "nothing" : Projections.CaptionFormat.JoinWithAnd(changes))}.";
 
         bool IsStated(ChangedDefault one) =>
             file.Sweep.LastOrDefault(axis => Is(axis.Path, one.Path) || IsBelow(one.Path, axis.Path)) is { } swept

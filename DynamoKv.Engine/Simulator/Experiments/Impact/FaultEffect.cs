@@ -52,8 +52,14 @@ internal sealed class FaultEffectRecorder(RunEvidence evidence, RunImpact impact
             return new FaultEffect(activity.Fault, 0, 0, 0, 0);
         }
 
+        // A join or a leave is active until the change has finished.
+        if (impact.Changes?.Where(change => change.Fault == activity.Fault).ToList() is [_, ..] changes)
+        {
+            windows = changes.ConvertAll(change => (new Instant(change.From), new Instant(change.Until)));
+        }
+
         var during = CountRequests(windows);
-        var all = CountRequests([(windows[0].From, FindRecoveryEnd(activity.Fault, windows.Max(one => one.Until)))]);
+        var all = CountRequests([(windows[0].From, FindRecoveryEnd(windows.Max(one => one.Until)))]);
         return new FaultEffect(activity.Fault, during, all - during, activity.DroppedMessages, activity.DelayedMessages);
     }
 
@@ -75,10 +81,9 @@ internal sealed class FaultEffectRecorder(RunEvidence evidence, RunImpact impact
     }
 
     // The run measures the recovery from its last fault. An earlier one is over once the replicas agree.
-    private Instant FindRecoveryEnd(string fault, Instant faultEnd)
+    private Instant FindRecoveryEnd(Instant faultEnd)
     {
-        var changesEnd = impact.Changes?.Where(change => change.Fault == fault).Max(change => (long?)change.Until);
-        var start = Math.Max(faultEnd.Microseconds, changesEnd ?? 0);
+        var start = faultEnd.Microseconds;
         var inSyncAt = impact.GetRecoveryEnd(evidence.EndTime).Microseconds;
         var agreedAt = samples.FirstOrDefault(one => one.At.Microseconds > start && one is { Hints: 0, DivergentKeys: 0 })?.At;
         return new Instant(Math.Max(start, Math.Min(inSyncAt, agreedAt?.Microseconds ?? long.MaxValue)));

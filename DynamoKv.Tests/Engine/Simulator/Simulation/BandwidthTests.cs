@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
@@ -75,6 +76,22 @@ public sealed class BandwidthTests
         Assert.Equal([Ms(90), Ms(80), Ms(120)], delays);
         run.RunFor(40);
         Assert.Equal(TimeSpan.Zero, run.World.Links!.GetDelay(0, B));
+    }
+
+    [Theory]
+    [InlineData(100, false)]
+    [InlineData(1_000, true)] // It fits into one slice.
+    [InlineData(10_000, true)]
+    public void A_message_that_waits_noticeably_gets_a_caption(int bytes, bool hasCaption)
+    {
+        using var run = Start("network: { bandwidth: 100kB/s }");
+
+        Send(run, "AB", bytes);
+        run.RunFor(500);
+
+        var captions = run.Log.Select(entry => entry.What).OfType<WorldEvent.MessageDelayed>()
+            .Select(delayed => WorldNarration.DescribeEvent(delayed, ClusterSnapshot.Before([A]))?.Text);
+        Assert.Equal(hasCaption, captions.Any(text => text?.EndsWith("must wait for bandwidth.", StringComparison.Ordinal) == true));
     }
 
     [Fact]

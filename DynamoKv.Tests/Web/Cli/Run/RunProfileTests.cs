@@ -40,7 +40,7 @@ public sealed class RunProfileTests : IDisposable
         Assert.Single(
             output.Split('\n'),
             "old: The file is in format 1. 'dynamokv: 2' would change cluster.profile from plain to production, "
-            + "workload.keys.placement from fixed to per_seed, workload.keys.preload from false to true, "
+            + "workload.keys.placement from fixed to per_seed, workload.keys.preload from false to true "
             + "and network.bandwidth from unlimited to 1Gbit/s.");
     }
 

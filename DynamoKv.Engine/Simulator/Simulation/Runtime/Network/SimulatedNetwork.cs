@@ -84,6 +84,11 @@ internal sealed class SimulatedNetwork
         }
 
         var entry = LogSent(number, sender, receiver, message, now, cause, arrival);
+        if (wait >= WorldEvent.MessageDelayed.MinNoticeableWait && _log.IsTracing)
+        {
+            _log.Add(now, null, entry, CreateWaitEvent(number, sender, receiver, arrival, wait));
+        }
+
         ScheduleDelivery(sender, receiver, message, number, entry, arrival);
         if (copy is { } due)
         {
@@ -111,11 +116,7 @@ internal sealed class SimulatedNetwork
         {
             var (from, to) = (_nodes[sender], _nodes[receiver]);
             _log.Add(now, null, queued.Entry, original is { } corrected
-                ? new WorldEvent.MessageDelayed(queued.Number, from, to, corrected)
-                {
-                    IsByBandwidth = true,
-                    Waited = departure - queued.SentAt,
-                }
+                ? CreateWaitEvent(queued.Number, sender, receiver, corrected, departure - queued.SentAt)
                 : new WorldEvent.MessageDropped(queued.Number, from, to, DropReason.Loss));
         }
 
@@ -144,6 +145,9 @@ internal sealed class SimulatedNetwork
             : 0;
         ScheduleDelivery(message.Sender, message.Node, (Message)message.Payload!, copy, entry, arrival);
     }
+
+    private WorldEvent.MessageDelayed CreateWaitEvent(long number, int sender, int receiver, Instant arrival, TimeSpan wait) =>
+        new(number, _nodes[sender], _nodes[receiver], arrival) { IsByBandwidth = true, Waited = wait };
 
     private LinkModel GetLinkModel(int sender, int receiver)
     {

@@ -86,7 +86,7 @@ public sealed class ScenarioDraftTests
 
             """, draft.Text);
         draft.ApplyFormEdit(file => file with { Seed = new ScenarioFile().Seed, Cluster = new ScenarioFile().Cluster });
-        Assert.EndsWith("until: 9s\nsettle: 30s\n# the end\n", draft.Text, StringComparison.Ordinal);
+        Assert.EndsWith("until: 9s\nsettle: 30s\nnetwork:\n  bandwidth: 1Gbit/s\n# the end\n", draft.Text, StringComparison.Ordinal);
     }
 
     [Fact]
