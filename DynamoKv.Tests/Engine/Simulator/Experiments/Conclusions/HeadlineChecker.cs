@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 
 namespace DynamoKv.Tests.Experiments.Conclusions;
