@@ -198,7 +198,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         Rollback();
         if (!_isFailed && !_isMarkedClean)
         {
-            TryMarkClean();
+            StoreHeader.TryMarkClean(_connection, _hints, _committedIncarnation);
         }
 
         _rows.Dispose();
@@ -207,19 +207,6 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _transactions.Dispose();
         _connection.Dispose();
         _lock.Dispose();
-    }
-
-    private void TryMarkClean()
-    {
-        try
-        {
-            _hints.SaveTotals(_committedIncarnation);
-            StoreHeader.MarkClean(_connection);
-        }
-        catch (SqliteException)
-        {
-            // Safe to ignore: without the clean-shutdown flag, the next open just runs an integrity check.
-        }
     }
 
     private void CommitTransaction()

@@ -20,6 +20,17 @@ internal sealed record StoreHeader(string Node, long Incarnation, long IsClean, 
             : throw SqliteErrors.Corrupt("its header row is missing");
     }
 
-    /// <summary>Records a clean shutdown, so that the next open can skip the integrity check.</summary>
-    public static void MarkClean(SqliteConnection connection) => connection.Execute("UPDATE store SET is_clean = 1");
+    /// <summary>Records a clean shutdown, so that the next open need neither check nor count anything.</summary>
+    public static void TryMarkClean(SqliteConnection connection, SqliteHintTable hints, long incarnation)
+    {
+        try
+        {
+            hints.SaveTotals(incarnation);
+            connection.Execute("UPDATE store SET is_clean = 1");
+        }
+        catch (SqliteException)
+        {
+            // Safe to ignore: without the clean-shutdown flag, the next open just runs an integrity check.
+        }
+    }
 }
