@@ -72,6 +72,9 @@ internal sealed class ApiRequestContext
     /// <summary>The test cluster that the request targets, or null for any other run.</summary>
     public TestClusterSession? TestCluster => (_session as SimulationSession)?.TestCluster;
 
+    /// <summary>The request's connection to a test cluster, or null for any other run.</summary>
+    public TestClusterConnection? TestConnection => TestCluster is null ? null : (TestClusterConnection)Client;
+
     /// <summary>
     /// The node from which a stream takes the capacity for its lines. Null for a remote member or a simulated run,
     /// which could stall while holding capacity.
@@ -136,10 +139,6 @@ internal sealed class ApiRequestContext
 
         return call;
     }
-
-    /// <summary>On a test cluster, waits until the whole request may run without another user's in between.</summary>
-    public Task TakeTurnAsync() =>
-        TestCluster is null ? Task.CompletedTask : ((TestClusterConnection)Client).TakeOnlyTurnAsync();
 
     public NodeId? GetViaNode()
     {

@@ -25,6 +25,10 @@ export const clusterTest = (title, body) => test(title, async t => {
   const name = [relative(import.meta.dirname, t.filePath), ...t.fullName.split(" > ")].map(shorten).join(" > ");
   if (!`${DYNAMOKV_TEST ?? name} > `.startsWith(`${name} > `)) return t.skip("Another test is selected.");
   await control("begin_test", { name });
-  t.after(() => control("end_test", { name }));
-  await body({ url, control, t });
+  try {
+    await body({ url, control, t });
+  } finally {
+    // Hooks run in the order in which they were added, so this one follows the test's own.
+    t.after(() => control("end_test", { name }));
+  }
 });

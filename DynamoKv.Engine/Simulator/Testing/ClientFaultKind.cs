@@ -11,4 +11,7 @@ internal enum ClientFaultKind
 
     /// <summary>The request reaches the node late, even if the client has stopped waiting by then.</summary>
     DelayRequest,
+
+    /// <summary>The response waits while other users take turns. Only a program with named users has it.</summary>
+    DelayResponse,
 }

@@ -36,6 +36,10 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
     /// <summary>The longest real time that each user is known to take between two requests.</summary>
     public ImmutableDictionary<string, TimeSpan> Pauses { get; init; } = ImmutableDictionary<string, TimeSpan>.Empty;
 
+    /// <summary>The pauses before single steps, which other users overtook in an earlier run.</summary>
+    public ImmutableDictionary<(string User, int Number), TimeSpan> StepPauses { get; init; } =
+        ImmutableDictionary<(string, int), TimeSpan>.Empty;
+
     /// <summary>True if a program's user continues until it is quiet, so that the run avoids races.</summary>
     public bool AvoidsRaces { get; init; }
 

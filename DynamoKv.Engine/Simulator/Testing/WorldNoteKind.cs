@@ -17,4 +17,7 @@ internal enum WorldNoteKind
 
     /// <summary>The program advanced the time.</summary>
     Advance,
+
+    /// <summary>The program listed or exported keys.</summary>
+    Listing,
 }

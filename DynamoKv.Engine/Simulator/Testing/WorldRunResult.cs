@@ -41,6 +41,12 @@ internal sealed record WorldRunResult(
     /// <summary>The named users that sent a request while they waited for the response to another one.</summary>
     public ImmutableArray<string> ParallelUsers { get; init; } = [];
 
+    /// <summary>The requests of a program that could have raced, but are not among its <see cref="Steps"/>.</summary>
+    public ImmutableArray<OrderGap> Gaps { get; init; } = [];
+
+    /// <summary>Sentences about a request that outlived this test, or null if none did.</summary>
+    public string? LateRequest { get; init; }
+
     /// <summary>A sentence that says where a replay left its recorded order, or null if it did not.</summary>
     public string? Divergence { get; init; }
 

@@ -52,6 +52,25 @@ public sealed class SuiteExampleTests : IDisposable
         """);
 
     [Fact]
+    public async Task The_node_fixture_ends_a_test_after_its_own_hooks()
+    {
+        File.Copy(Repository.GetPath("examples/testing/cluster.mjs"), Path.Combine(_folder.Path, "cluster.mjs"));
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, "suite.test.mjs"), """
+            import { clusterTest } from "./cluster.mjs";
+
+            clusterTest("cleans up", ({ url, t }) => {
+              t.after(() => fetch(`${url}/api/v1/data/k`, { method: "DELETE" }));
+              throw new Error("The check failed.");
+            });
+            """, TestContext.Current.CancellationToken);
+
+        var output = await RunAsync($"dynamokv test -- {Requires.Program("node")} --test", expectedCode: 1);
+
+        Assert.Contains("Run 1 fails", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("had ended", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_pytest_suite_passes()
     {
         var suite = Repository.GetPath("examples/testing/test_cart_hunt.py");

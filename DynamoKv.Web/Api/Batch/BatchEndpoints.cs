@@ -16,6 +16,8 @@ internal static class BatchEndpoints
                 + "operation, a line can also contain \"value\", \"context\", \"encoding\", \"content_type\", "
                 + "\"ttl_seconds\", \"if_match\" and \"if_none_match\". The server streams one response line per "
                 + "operation, in request order, each with its own status. An invalid line does not affect the others. "
+                + "A batch is not atomic: each line succeeds or fails alone, lines with different keys take effect in "
+                + "any order, and other clients can read or write between them. "
                 + "A get requires the read scope, and a put or delete requires the write scope. A line that the "
                 + "access token does not permit gets status 403, or 401 after the token has been revoked. If several "
                 + "batches are sent to the same real node at once, the node alternates between them. "

@@ -35,6 +35,21 @@ internal sealed class BatchExecutor(
         StartChunk(chunk);
     }
 
+    /// <summary>Completes one operation at a time, in place of <see cref="StartAsync"/>.</summary>
+    /// <param name="chunk">The operations.</param>
+    /// <param name="beginLine">Runs before each operation.</param>
+    public async Task RunInOrderAsync(BatchChunk chunk, Action beginLine)
+    {
+        foreach (var pending in chunk.Operations)
+        {
+            if (pending.Line is { } line)
+            {
+                beginLine();
+                await SubmitAsync(pending, line);
+            }
+        }
+    }
+
     /// <summary>Stops the batch and releases its capacity. Operations that have not started are abandoned.</summary>
     public void Stop()
     {

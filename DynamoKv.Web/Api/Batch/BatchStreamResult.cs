@@ -38,7 +38,6 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
-        await call.TakeTurnAsync();
         var services = httpContext.RequestServices;
         await using var hold = new ResponseHoldStream(IdleTimeoutBodyStream.Open(httpContext, call.Time), call.Time);
         if (httpContext.Request.ContentLength is null)
@@ -118,6 +117,9 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
             return;
         }
 
+        // A chunk of a test cluster completes before its response starts, so real time does not decide what is sent.
+        var connection = call.TestConnection;
+        await (connection is null ? Task.CompletedTask : _executor.RunInOrderAsync(chunk, connection.BeginBatchLine));
         var addToWindow = _window.AddAsync(chunk, stop).AsTask();
         if (!addToWindow.IsCompleted && !hold.Released.IsCompleted)
         {
@@ -138,7 +140,10 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
         }
 
         await addToWindow;
-        await _executor.StartAsync(chunk, stop);
+        if (connection is null)
+        {
+            await _executor.StartAsync(chunk, stop);
+        }
     }
 
     private async Task WriteResponsesAsync(PipeWriter output, CancellationToken stop)

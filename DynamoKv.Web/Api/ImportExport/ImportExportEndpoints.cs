@@ -26,8 +26,7 @@ internal static class ImportExportEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi(
-                "GET", "/export", ExportStreamResult.CreateAsync, ApiQueryParameters.Prefix,
-                ApiQueryParameters.AllowPartial)
+                "GET", "/export", ExportAsync, ApiQueryParameters.Prefix, ApiQueryParameters.AllowPartial)
             .DescribeNdjson<ExportedKey>(ApiTag.Backup, "exportData", "Export all live data",
                 "Streams one JSON object per key, in key order, merged from the members' rows and hints. If too few "
                 + "members respond for a complete key listing, the request fails with 503 unless you specify "
@@ -52,5 +51,16 @@ internal static class ImportExportEndpoints
                 new AlternativeResponseSchemas(typeof(ImportProblem), typeof(ImportChange), typeof(ImportSkip)),
                 new RequestBodyMetadata(IsRequired: true, NdjsonContentType, ImportLineSchema.Create))
             .RequireAuthorization(AccessPolicies.Write);
+    }
+
+    private static async Task<IResult> ExportAsync(ApiRequestContext call)
+    {
+        if (call.TestConnection is { } connection)
+        {
+            await connection.TakeBulkTurnAsync();
+            connection.RecordListing("exports the data");
+        }
+
+        return await ExportStreamResult.CreateAsync(call);
     }
 }

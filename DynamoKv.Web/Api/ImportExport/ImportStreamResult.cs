@@ -26,7 +26,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
-        await call.TakeTurnAsync();
+        await (call.TestConnection?.TakeBulkTurnAsync() ?? Task.CompletedTask);
         var mode = ImportParameters.SelectMode(call.Query, _target);
         var isPart = ImportPartHeader.IsSet(httpContext.Request);
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Testing.Search;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Queries;
@@ -31,12 +32,16 @@ internal static class KeyListingEndpoints
         var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
         var period = ChangePeriodParameters.Parse(call.Query, cursor);
         var allowsPartial = call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);
+        var after = ParseLastKey(cursor);
+        await (call.TestConnection?.TakeOnlyTurnAsync(prefix) ?? Task.CompletedTask);
         var page = await KeyListing.ListAsync(
-            call.Session, call.LatestSnapshot, prefix, period, ParseLastKey(cursor), limit, budget,
-            call.CancellationToken);
+            call.Session, call.LatestSnapshot, prefix, period, after, limit, budget, call.CancellationToken);
+        var isRefused = !page.IsComplete && !allowsPartial;
+        call.TestConnection?.RecordListing(
+            DescribePage(prefix, after, isRefused ? null : [.. page.Rows.Select(row => row.Key)]));
         var periodText = period is null ? null : ChangePeriodParameters.FormatForCursor(period);
-        var next = page.NextAfter is { } after
-            ? new PageCursor(after.Text, prefix) { Period = periodText }.Encode()
+        var next = page.NextAfter is { } last
+            ? new PageCursor(last.Text, prefix) { Period = periodText }.Encode()
             : null;
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
@@ -44,7 +49,7 @@ internal static class KeyListingEndpoints
         {
             TimedOut = page.TimedOutNodes.IsEmpty ? null : ApiDtoMapper.ToNodeNames(page.TimedOutNodes),
         };
-        if (!page.IsComplete && !allowsPartial)
+        if (isRefused)
         {
             return RefuseIncompletePage(coverage, call.Time);
         }
@@ -60,6 +65,17 @@ internal static class KeyListingEndpoints
                 : null,
         });
     }
+
+    /// <param name="keys">The keys of the page, or null if it is refused.</param>
+    private static string DescribePage(string prefix, Key? after, Key[]? keys) => "lists the keys"
+        + (prefix.Length == 0 ? "" : $" with the prefix '{prefix}'")
+        + (after is { } last ? $" after '{last.Text}'" : "")
+        + keys switch
+        {
+            null => ", but too few nodes respond",
+            [] => " and gets none",
+            _ => $" and gets {QuotedNames.Format(keys.Select(key => key.Text))}",
+        };
 
     // There is no Retry-After, because clients would avoid this node, which is not at fault.
     private static JsonBodyResult RefuseIncompletePage(CoverageInfo coverage, TimeProvider time)

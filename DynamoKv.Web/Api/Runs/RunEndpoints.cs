@@ -181,7 +181,11 @@ internal static class RunEndpoints
             TestClusterRequests.EndTestAction);
         if (TestClusterRequests.IsAction(action))
         {
-            await (action == TestClusterRequests.AdvanceAction ? call.TakeTurnAsync() : Task.CompletedTask);
+            if (action == TestClusterRequests.AdvanceAction && call.TestConnection is { } connection)
+            {
+                await connection.TakeOnlyTurnAsync(action);
+            }
+
             var cluster = await Task.Run(() => TestClusterRequests.Control(call, action, body));
             return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, cluster));
         }

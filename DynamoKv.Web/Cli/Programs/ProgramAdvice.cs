@@ -48,6 +48,14 @@ internal static class ProgramAdvice
             : "The program may send concurrent requests without naming their users, or depend on the real time or on "
             + "random numbers.");
 
+    /// <summary>Adds a likely cause. A request that arrives during the next test cannot be detected.</summary>
+    public static string AddLateRequest(string reason, SuiteRun suite) =>
+        suite.LateRequest is { } late ? $"{reason} {late}"
+        : suite.Cases.Count > 1 && reason != StoppedIsolation
+            ? $"{reason} A request that a test does not await can also reach the next test's cluster, so await every "
+                + "request before its test ends."
+            : reason;
+
     public static string DescribeSkippedRun(int run) => FormattableString.Invariant(
         $"Run {run:N0} passed without a data request, so it tested nothing. {CachedResult}");
 

@@ -80,7 +80,8 @@ internal sealed class ProgramHunt(
     private static string? FindOrderGap(SuiteSearch search, int runs) =>
         search.HasSeveralOrders && search.HasExposedRequests
             ? null
-            : ProgramAdvice.DescribeSingleOrder(search.FindWarnings(runs).FirstOrDefault());
+            : ProgramAdvice.DescribeSingleOrder(
+                search.Gaps.FirstOrDefault()?.Describe() ?? search.FindWarnings(runs).FirstOrDefault());
 
     private static bool IsSameFailure(WorldRunResult first, WorldRunResult second) => (first, second) switch
     {

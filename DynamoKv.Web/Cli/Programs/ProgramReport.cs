@@ -33,9 +33,10 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
             case ProgramVerdict.FailingSuite(_, var run, null):
                 Write(output, DescribeOutput(run.Exit));
                 Write(output, $"Run 1 fails without generated faults: {DescribeEnding(run.Exit)}");
+                Write(output, run.Suite.LateRequest is { } late ? [late] : []);
                 return ExitCodes.Failure;
             case ProgramVerdict.FailingSuite(var number, var run, { } reason):
-                PrintSuiteFailure(number, run, reason);
+                PrintSuiteFailure(number, run, ProgramAdvice.AddLateRequest(reason, run.Suite));
                 return ExitCodes.Failure;
             default:
                 throw new UnreachableException($"Unknown verdict {verdict}.");
@@ -98,6 +99,7 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         [
             failure.HasVariedLatency ? "Message latencies vary in this run, so replicas can lag behind." : null,
             failing.IsReplay ? result.Divergence : null,
+            result.LateRequest,
             failing.Caveat,
         ];
         Write(output, notes.OfType<string>());

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Hosted;
+using DynamoKv.Engine.Testing.Search;
 
 namespace DynamoKv.Web.Sessions.Simulation;
 
@@ -15,9 +16,15 @@ internal sealed class TestClusterSession(
         + "pytest-xdist, or with 'node --test --test-concurrency=1', 'jest --runInBand' or "
         + "'vitest --no-file-parallelism'.";
 
+    private const int MaxRequestLength = 80;
+    private const string LateRequestAdvice = "The likely cause is a request that the test does not await, or cleanup "
+        + "that runs after end_test. Finish every request before its test ends.";
+
     private readonly TestCluster _cluster = new(state.Run, worldCase);
     private readonly UserTurns _turns = new(worldCase, time);
     private readonly ConnectionEndings _endings = new(worldCase.File.Seed);
+    private volatile bool _hasTestEnded;
+    private volatile string? _lateRequest;
 
     /// <summary>True if the program has sent start_faults twice, so that its later tests had no faults.</summary>
     public bool HasRepeatedStart { get; private set; }
@@ -31,9 +38,46 @@ internal sealed class TestClusterSession(
     /// <summary>The simulated time that remains before the run ends.</summary>
     public TimeSpan RemainingTime => state.ReadUnderLock(() => state.Runner.End - state.Run.Now);
 
+    private string TestName => worldCase.Test is { } name ? $"the test '{name}'" : "its test";
+
     /// <inheritdoc cref="UserTurns.TakeAsync"/>
-    public Task<UserTurns.Turn> TakeTurnAsync(string user, CancellationToken cancellation) =>
-        _turns.TakeAsync(user, cancellation);
+    public Task<UserTurns.Turn> TakeTurnAsync(string user, string request, CancellationToken cancellation)
+    {
+        if (_hasTestEnded)
+        {
+            var shown = WorldStory.Clean(request, MaxRequestLength);
+            _lateRequest ??= $"The request '{shown}' arrived after {TestName} had ended.";
+        }
+
+        return _turns.TakeAsync(user, request, cancellation);
+    }
+
+    /// <summary>Delays the response of a turn if a fault requires it. Returns the turn in which to send it.</summary>
+    public async Task<UserTurns.Turn> DelayResponseAsync(UserTurns.Turn used, CancellationToken cancellation)
+    {
+        if (state.ReadUnderLock(() => _cluster.TakeDelayedResponse(used.User)) is not { } key)
+        {
+            return used;
+        }
+
+        var turn = await _turns.DelayResponseAsync(used, cancellation);
+        AddNote(
+            WorldNoteKind.ClientFault, $"{used.User} receives the response about '{key}', which the network delayed.");
+        return turn;
+    }
+
+    /// <inheritdoc cref="UserTurns.RecordGap"/>
+    public void RecordGap(OrderGap gap) => _turns.RecordGap(gap);
+
+    /// <inheritdoc cref="TestCluster.AddNote"/>
+    public void AddNote(WorldNoteKind kind, string text) => driver.UpdateIfOpen(() => _cluster.AddNote(kind, text));
+
+    /// <summary>Notes that the program has reported the end of the test, so that further requests are late.</summary>
+    public void EndTest()
+    {
+        _hasTestEnded = true;
+        _lateRequest ??= FindHeldRequest();
+    }
 
     /// <inheritdoc cref="ConnectionEndings.TakeIsReset"/>
     public bool TakeIsReset(string user) => state.ReadUnderLock(() => _endings.TakeIsReset(user));
@@ -96,16 +140,30 @@ internal sealed class TestClusterSession(
 
     /// <inheritdoc cref="TestCluster.GetResult"/>
     public WorldRunResult GetResult(Exception? failure) =>
-        _turns.AddTo(state.ReadUnderLock(() => _cluster.GetResult(failure)));
+        _turns.AddTo(state.ReadUnderLock(() => _cluster.GetResult(failure))) with
+        {
+            LateRequest = (_lateRequest ?? FindHeldRequest()) is { } late ? $"{late} {LateRequestAdvice}" : null,
+        };
+
+    private string? FindHeldRequest() => worldCase.Test is not null && _turns.HasHeldRequests
+        ? $"A request was still waiting when {TestName} ended."
+        : null;
 
     /// <exception cref="RunStoppedException">The run has stopped, before or during the call.</exception>
     private T Simulate<T>(Func<T> call)
     {
         T result = default!;
-        driver.Update(() => result = call());
-        lock (state.Gate)
+        try
         {
-            state.ThrowIfStopped();
+            driver.Update(() => result = call());
+            lock (state.Gate)
+            {
+                state.ThrowIfStopped();
+            }
+        }
+        catch (RunStoppedException) when (state.ReadUnderLock(() => state.IsClosed))
+        {
+            throw new RunStoppedException($"The request was still running when {TestName} ended. {LateRequestAdvice}");
         }
 
         return result;

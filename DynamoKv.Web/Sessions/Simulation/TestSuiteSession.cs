@@ -11,6 +11,7 @@ internal sealed class TestSuiteSession : IDisposable
     private readonly Lock _gate = new();
     private readonly IRunRegistry _runs;
     private readonly SuiteRun _suite;
+    private readonly HashSet<string> _openTests = [];
     private SimulationSession _cluster;
 
     public TestSuiteSession(IRunRegistry runs, SuiteRun suite)
@@ -40,6 +41,7 @@ internal sealed class TestSuiteSession : IDisposable
                 return error;
             }
 
+            _openTests.Add(name);
             EndTest(() => _cluster = _runs.ReplaceTestCluster(Name, next, this));
             return null;
         }
@@ -57,6 +59,13 @@ internal sealed class TestSuiteSession : IDisposable
                 : $"{current} > ".StartsWith($"{name} > ", StringComparison.Ordinal) ? null
                 : $"The tests '{name}' and '{current}' overlap. {TestClusterSession.OverlapAdvice}";
             Misuse ??= error;
+
+            // A parent continues to use the cluster of its last subtest.
+            if (_openTests.Remove(name) && _openTests.Count == 0)
+            {
+                _cluster.TestCluster!.EndTest();
+            }
+
             return error;
         }
     }

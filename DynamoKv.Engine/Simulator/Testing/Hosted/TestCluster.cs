@@ -59,6 +59,12 @@ internal sealed class TestCluster
         return response;
     }
 
+    /// <inheritdoc cref="TestClusterChannel.TakeDelayedResponse"/>
+    public string? TakeDelayedResponse(string user) => _channel.TakeDelayedResponse(user);
+
+    /// <summary>Adds a line to the story of the run.</summary>
+    public void AddNote(WorldNoteKind kind, string text) => _journal.AddNote(kind, text);
+
     public void LoseNextWriteResponse(string user) => _channel.LoseNextWriteResponse(user);
 
     /// <summary>

@@ -21,6 +21,9 @@ internal sealed class TestClusterChannel
 
     // The journal's index of each delivered request that can still get a response.
     private readonly Dictionary<OperationId, int> _unanswered = [];
+
+    // The key of each user's request whose response a fault delays.
+    private readonly Dictionary<string, string> _delayedResponses = [];
     private int _nextNode;
 
     public TestClusterChannel(SimulationRun run, TestClusterClock clock, WorldJournal journal, ClientFaultTable faults)
@@ -38,6 +41,9 @@ internal sealed class TestClusterChannel
     /// <summary>Uses up one requested loss, or returns false if there is none.</summary>
     public bool TakeWriteResponseLoss(string user) => _faults.TakeInjectedWriteLoss(user);
 
+    /// <summary>Returns the key of the user's request if its response must wait for other users, or null.</summary>
+    public string? TakeDelayedResponse(string user) => _delayedResponses.Remove(user, out var key) ? key : null;
+
     /// <summary>Returns the response, or null if the client must see a closed connection.</summary>
     /// <param name="user">The client to which the request and its faults belong.</param>
     /// <param name="via">The node to contact, or null for the next one that is not down.</param>
@@ -48,7 +54,18 @@ internal sealed class TestClusterChannel
         var index = _journal.Begin(user, request with { Operation = new OperationId(node, 0) }, steps);
         var outcome = Transmit(index, node);
         _journal.End(index, outcome);
-        return outcome is AttemptOutcome.Succeeded or AttemptOutcome.Failed ? _journal[index].Response : null;
+        if (outcome is not (AttemptOutcome.Succeeded or AttemptOutcome.Failed))
+        {
+            _delayedResponses.Remove(user);
+            return null;
+        }
+
+        if (_faults.FindPlanned(_journal[index]) is { Kind: ClientFaultKind.DelayResponse })
+        {
+            _delayedResponses[user] = request.Key.Text;
+        }
+
+        return _journal[index].Response;
     }
 
     private AttemptOutcome Transmit(int index, NodeId node)
@@ -75,7 +92,7 @@ internal sealed class TestClusterChannel
         }
 
         var isLost = fault?.Kind == ClientFaultKind.LoseResponse
-            || (fault is null && _faults.TakeInjectedLoss(_journal[index]));
+            || (fault is null or { Kind: ClientFaultKind.DelayResponse } && _faults.TakeInjectedLoss(_journal[index]));
         if (isLost)
         {
             Disconnect(index, onResponse: true);

@@ -22,11 +22,16 @@ internal sealed class UserOrder(WorldCase worldCase)
     /// <summary>How long a replay waits for its next user. It is half of the .NET client's timeout.</summary>
     public static readonly TimeSpan ReplayTime = TimeSpan.FromSeconds(5);
 
+    // The chance that a turn ends the delay of other users' responses. Some races need several turns to overtake one.
+    private const double DelayEndChance = 0.3;
+
     private readonly UserRanking _ranking = new(worldCase.Plan?.Seed ?? worldCase.File.Seed);
     private readonly HashSet<string> _named = [.. worldCase.Users.Concat(worldCase.Order).Where(IsNamed)];
     private readonly Dictionary<string, TimeSpan> _lastActive = [];
     private readonly HashSet<string> _followed = [];
+    private readonly HashSet<string> _delayed = [];
     private readonly List<string> _recorded = [];
+    private readonly OrderGapRecorder _gaps = new();
     private UserStepRecorder _steps = new();
     private ImmutableArray<string>? _usersUntilSettling;
     private bool _isInSetup = worldCase.HasSetup;
@@ -51,8 +56,9 @@ internal sealed class UserOrder(WorldCase worldCase)
 
     /// <summary>Notes that a request of the user has arrived.</summary>
     /// <param name="isParallel">True if the user still waits for another response.</param>
-    public void RecordArrival(string user, TimeSpan now, bool isParallel)
+    public void RecordArrival(string user, string request, TimeSpan now, bool isParallel)
     {
+        _gaps.RecordRequest(user, request);
         if (IsNamed(user))
         {
             _named.Add(user);
@@ -60,7 +66,7 @@ internal sealed class UserOrder(WorldCase worldCase)
             {
                 // Unnamed requests that prepare the data must not use up the wait for the named users.
                 _startOfWait = _steps.HasArrivals ? _startOfWait : null;
-                _steps.RecordArrival(user, now, _lastActive.GetValueOrDefault(user, now), isParallel);
+                _steps.RecordArrival(user, request, now, _lastActive.GetValueOrDefault(user, now), isParallel);
             }
         }
 
@@ -68,27 +74,30 @@ internal sealed class UserOrder(WorldCase worldCase)
     }
 
     /// <summary>Notes that a request of the user has made progress or ended.</summary>
-    /// <param name="operation">The operation that the request has just performed, if any.</param>
-    public void RecordActivity(string user, TimeSpan now, ClientRequest? operation = null)
-    {
-        _lastActive[user] = now;
-        if (operation is not null && IsOrdering && IsNamed(user))
-        {
-            _steps.RecordOperation(user, operation);
-        }
-    }
+    public void RecordActivity(string user, TimeSpan now) => _lastActive[user] = now;
+
+    /// <summary>Notes a request that is not tried at every position among the others.</summary>
+    public void RecordGap(OrderGap gap) => _gaps.RecordRequest(gap.User, gap.Request, gap.Kind);
+
+    /// <summary>Lets the other users overtake the user's next turn, unless the case has an order.</summary>
+    public void Delay(string user) => _delayed.Add(user);
 
     /// <summary>Starts to order the users. A user that took part in the setup has yet to start.</summary>
     public void StartFaults()
     {
         _lastActive.Clear();
         _followed.Clear();
+        _gaps.StartFaults();
         _steps = new();
         (_isInSetup, _usersUntilSettling, _startOfWait, _rankedTurns) = (false, null, null, 0);
     }
 
     /// <summary>Lets the requests pass in the order of their arrival, unless the case has an order.</summary>
-    public void EndFaults() => _usersUntilSettling ??= StartedUsers;
+    public void EndFaults()
+    {
+        _usersUntilSettling ??= StartedUsers;
+        _gaps.EndFaults();
+    }
 
     /// <summary>Returns and records the next user, or returns no user and the time until which to wait.</summary>
     /// <param name="waiting">The users of the held requests, in the order of arrival. It is not empty.</param>
@@ -109,7 +118,7 @@ internal sealed class UserOrder(WorldCase worldCase)
     }
 
     /// <summary>Adds the users and their order to the result of a run that has ended.</summary>
-    public WorldRunResult AddTo(WorldRunResult result) => _steps.AddTo(result) with
+    public WorldRunResult AddTo(WorldRunResult result) => _gaps.AddTo(_steps.AddTo(result)) with
     {
         Users = _usersUntilSettling ?? StartedUsers,
         Order = HasSeveralUsers ? [.. _recorded] : [],
@@ -191,7 +200,7 @@ internal sealed class UserOrder(WorldCase worldCase)
             _steps.RecordOverdue(user);
         }
 
-        var fresh = waiting.Where(user => StartsByName && IsNamed(user) && !_steps.HasStarted(user));
+        var fresh = waiting.Where(user => StartsByName && IsNamed(user) && _steps.CountSteps(user) == 0);
         return (fresh.Min(StringComparer.Ordinal) ?? waiting[0], default);
     }
 
@@ -206,8 +215,10 @@ internal sealed class UserOrder(WorldCase worldCase)
         if (IsOrdering && IsNamed(user))
         {
             _steps.RecordStep(user);
+            _gaps.RecordStep();
         }
 
+        _delayed.RemoveWhere(one => one == user || _ranking.Draw($"delay {one}", _rankedTurns) < DelayEndChance);
         if (Plan is null || IsNamed(user))
         {
             _turnDeadline = null;
@@ -220,7 +231,7 @@ internal sealed class UserOrder(WorldCase worldCase)
         var users = _lastActive.Keys.Union(worldCase.Users).Where(user => Plan is null || IsNamed(user));
         return !IsOrdering || users.Count(IsNamed) < 2 ? []
             : worldCase.AvoidsRaces || !worldCase.Order.IsEmpty ? _recorded.TakeLast(1)
-            : users.OrderBy(user => _ranking.GetRank(user, _rankedTurns));
+            : users.OrderBy(_delayed.Contains).ThenBy(user => _ranking.GetRank(user, _rankedTurns));
     }
 
     private TimeSpan GetDeadline(string user, TimeSpan now) =>
@@ -235,8 +246,13 @@ internal sealed class UserOrder(WorldCase worldCase)
         worldCase.WaitsForSlowUsers && !_followed.Contains(user) ? MaxWait : GetWait(user, QuietTime);
 
     // A pause counts twice, because its length varies with the load of the machine.
-    private TimeSpan GetWait(string user, TimeSpan withoutPauses) =>
-        withoutPauses + (worldCase.Pauses.GetValueOrDefault(user) * 2) is var wait && wait < MaxWait ? wait : MaxWait;
+    private TimeSpan GetWait(string user, TimeSpan withoutPauses)
+    {
+        var usual = worldCase.Pauses.GetValueOrDefault(user);
+        var next = worldCase.StepPauses.GetValueOrDefault((user, _steps.CountSteps(user)));
+        var wait = withoutPauses + ((next > usual ? next : usual) * 2);
+        return wait < MaxWait ? wait : MaxWait;
+    }
 
     private void Diverge(string reason)
     {

@@ -21,4 +21,8 @@ internal sealed class UserRanking(ulong seed)
 
         return _random.Stream(FormattableString.Invariant($"rank {_rankings[step]} {user}")).NextDouble();
     }
+
+    /// <summary>Returns a uniform value in [0, 1) that is independent of the ranks and of the other steps.</summary>
+    public double Draw(string purpose, int step) =>
+        _random.Stream(FormattableString.Invariant($"draw {step} {purpose}")).NextDouble();
 }

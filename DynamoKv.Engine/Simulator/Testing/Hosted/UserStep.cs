@@ -12,7 +12,7 @@ internal sealed record UserStep(string User)
     /// <summary>The number of steps that all users had taken when the request arrived.</summary>
     public int Arrival { get; init; }
 
-    /// <summary>A hash of the operations, keys and values.</summary>
+    /// <summary>A hash of the method and the key. It omits the value, which often has a timestamp.</summary>
     public ulong Content { get; init; }
 
     /// <summary>True if another user went first because the wait for this request ran out.</summary>

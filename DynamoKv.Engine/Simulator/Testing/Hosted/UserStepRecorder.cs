@@ -16,15 +16,16 @@ internal sealed class UserStepRecorder
 
     public bool HasArrivals => _firstArrival is not null;
 
-    public bool HasStarted(string user) => _counts.ContainsKey(user);
+    public int CountSteps(string user) => _counts.GetValueOrDefault(user);
 
     /// <param name="lastActive">When the user's previous request ended.</param>
     /// <param name="isParallel">True if the user still waits for another response.</param>
-    public void RecordArrival(string user, TimeSpan now, TimeSpan lastActive, bool isParallel)
+    public void RecordArrival(string user, string request, TimeSpan now, TimeSpan lastActive, bool isParallel)
     {
         _firstArrival ??= now;
         var pause = isParallel ? TimeSpan.Zero : now - (_arrivals.ContainsKey(user) ? lastActive : _firstArrival.Value);
-        _arrivals[user] = new(user) { Pause = pause, Arrival = _steps.Count };
+        var content = XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(request));
+        _arrivals[user] = new(user) { Pause = pause, Arrival = _steps.Count, Content = content };
         if (isParallel)
         {
             _parallel.Add(user);
@@ -42,24 +43,12 @@ internal sealed class UserStepRecorder
 
     public void RecordStep(string user)
     {
-        var number = _counts.GetValueOrDefault(user);
+        var number = CountSteps(user);
         _counts[user] = number + 1;
 
         // A request that arrived during the setup has no arrival here.
         var step = _arrivals.GetValueOrDefault(user) ?? new(user);
         _steps.Add(step with { Number = number, IsLate = _overdue.Remove(user) });
-    }
-
-    /// <summary>Adds an operation to the user's last step. A batch has several.</summary>
-    public void RecordOperation(string user, ClientRequest request)
-    {
-        if (_steps.FindLastIndex(step => step.User == user) is >= 0 and var index)
-        {
-            var target = Encoding.UTF8.GetBytes($"{request.Kind} {request.Key.Text}");
-            var value = request is ClientRequest.Put put ? put.Content.Value : default;
-            var hash = XxHash64.HashToUInt64(target, (long)_steps[index].Content);
-            _steps[index] = _steps[index] with { Content = XxHash64.HashToUInt64(value.Span, (long)hash) };
-        }
     }
 
     public WorldRunResult AddTo(WorldRunResult result) =>

@@ -4,8 +4,14 @@ namespace DynamoKv.Engine.Testing.Hosted;
 /// <remarks><see cref="UserOrder"/> chooses the request. Until two users have names, no request is held.</remarks>
 internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
 {
+    /// <summary>The lines of a batch that take turns. Each one multiplies the number of orders.</summary>
+    public const int MaxBatchLines = 10;
+
     /// <summary>How long a turn can be idle, so that a batch that waits for its lines does not block others.</summary>
     public static readonly TimeSpan MaxIdleTurn = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long the program has to handle the responses that have overtaken a delayed one.</summary>
+    public static readonly TimeSpan HandlingTime = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _gate = new();
     private readonly long _origin = time.GetTimestamp();
@@ -14,17 +20,31 @@ internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
     private readonly List<Turn> _running = [];
     private ITimer? _timer;
 
+    /// <summary>True if a request is waiting for its turn.</summary>
+    public bool HasHeldRequests
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _held.Count > 0;
+            }
+        }
+    }
+
     private TimeSpan Now => time.GetElapsedTime(_origin);
 
     /// <summary>Waits until the user may use the cluster. The caller must dispose of the turn.</summary>
-    public async Task<Turn> TakeAsync(string user, CancellationToken cancellationToken)
+    /// <param name="request">The method and the key or route, by which runs are compared.</param>
+    public async Task<Turn> TakeAsync(string user, string request, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         var turn = new Turn(this, user);
         Update(() =>
         {
             // A turn ends after its response is sent, so the user's next request can arrive before that.
-            _order.RecordArrival(user, Now, _held.Concat(_running).Any(one => one.User == user && !one.IsUsed));
+            var isParallel = _held.Concat(_running).Any(one => one.User == user && !one.IsUsed);
+            _order.RecordArrival(user, request, Now, isParallel);
             _held.Add(turn);
         });
         try
@@ -38,6 +58,21 @@ internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
             throw;
         }
     }
+
+    /// <summary>Ends a turn, lets other users overtake its response, and returns a turn in which to send it.</summary>
+    /// <remarks>The new turn is part of the run's order, so a replay delivers the response at the same place.</remarks>
+    public async Task<Turn> DelayResponseAsync(Turn used, CancellationToken cancellationToken)
+    {
+        Update(() => _order.Delay(used.User));
+        used.Dispose();
+        var turn = await TakeAsync(used.User, "a delayed response", cancellationToken).ConfigureAwait(false);
+        await Task.Delay(HandlingTime, time, CancellationToken.None).ConfigureAwait(false);
+        turn.Extend();
+        return turn;
+    }
+
+    /// <inheritdoc cref="UserOrder.RecordGap"/>
+    public void RecordGap(OrderGap gap) => Update(() => _order.RecordGap(gap));
 
     /// <inheritdoc cref="UserOrder.StartFaults"/>
     public void StartFaults() => Update(_order.StartFaults);
@@ -111,11 +146,10 @@ internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
         public bool IsUsed { get; private set; }
 
         /// <summary>Reports that the turn is still in use. Call it before a response is sent.</summary>
-        /// <param name="operation">The operation that the turn has just performed, if any.</param>
-        public void Extend(ClientRequest? operation = null) => owner.Update(() =>
+        public void Extend() => owner.Update(() =>
         {
             (IsUsed, IdleUntil) = (true, owner.Now + MaxIdleTurn);
-            owner._order.RecordActivity(user, owner.Now, operation);
+            owner._order.RecordActivity(user, owner.Now);
         });
 
         public void Dispose() => owner.Update(() =>

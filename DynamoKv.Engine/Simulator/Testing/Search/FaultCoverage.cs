@@ -67,6 +67,7 @@ internal sealed class FaultCoverage
             {
                 ClientFaultKind.DropRequest => "dropped request",
                 ClientFaultKind.LoseResponse => "lost response",
+                ClientFaultKind.DelayResponse => "delayed response",
                 _ => "delayed request",
             });
         foreach (var name in nodeFaults.Concat(clientFaults))

@@ -7,6 +7,7 @@ internal sealed class OrderSearch
 {
     private readonly OrderTree _tree = new();
     private readonly SortedSet<string> _parallelUsers = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<OrderGapKind, OrderGap> _gaps = [];
     private readonly LateRuns _late = new(), _lateWithFaults = new();
     private ImmutableArray<string> _users = [];
     private UserPauses? _pauses;
@@ -19,14 +20,13 @@ internal sealed class OrderSearch
 
     public bool HasUntried => _tree.HasUntried;
 
-    public bool HasTriedAll => HasSeveralUsers && _tree.IsComplete && _parallelUsers.Count == 0;
+    public bool HasTriedAll => HasSeveralUsers && _tree.IsComplete && _parallelUsers.Count == 0 && _gaps.Count == 0;
 
     /// <inheritdoc cref="WorldRunResult.ParallelUsers"/>
     public IReadOnlyCollection<string> ParallelUsers => _parallelUsers;
 
-    /// <summary>The pauses that are worth a wait. A user that missed its turn probably waits for another.</summary>
-    public ImmutableDictionary<string, TimeSpan> Pauses =>
-        _pauses?.GetLongest().RemoveRange(_tree.BlockedUsers) ?? ImmutableDictionary<string, TimeSpan>.Empty;
+    /// <summary>The first request of each kind that could have raced in a run without faults.</summary>
+    public IReadOnlyCollection<OrderGap> Gaps => _gaps.Values;
 
     public static string DescribeParallelUsers(IEnumerable<string> users) =>
         $"Requests of {QuotedNames.Format(users)} ran in parallel, as with Promise.all, so real time decided their "
@@ -35,10 +35,15 @@ internal sealed class OrderSearch
     /// <inheritdoc cref="OrderTree.Plan"/>
     public OrderPlan Plan(ulong seed) => _tree.Plan(seed);
 
+    /// <summary>Adds the known pauses, except those of users that seem to wait for others.</summary>
+    public WorldCase AddPauses(WorldCase worldCase) =>
+        _pauses?.AddTo(worldCase, _tree.BlockedUsers.ToHashSet()) ?? worldCase;
+
     public void LearnFirstRun(WorldRunResult result)
     {
         _users = [.. result.Steps.Select(step => step.User).Distinct()];
         _parallelUsers.UnionWith(result.ParallelUsers);
+        AddGaps(result);
         if (HasSeveralUsers)
         {
             _pauses = new(result.Steps);
@@ -46,26 +51,33 @@ internal sealed class OrderSearch
         }
     }
 
+    /// <summary>Returns true if the run has shown a new pause, so that its case is worth another run.</summary>
     /// <param name="plan">The plan of a later run, or null if that run had generated faults.</param>
-    public void Learn(OrderPlan? plan, WorldRunResult result)
+    public bool Learn(OrderPlan? plan, WorldRunResult result)
     {
         _parallelUsers.UnionWith(result.ParallelUsers.Intersect(_users));
         if (_pauses is null)
         {
-            return;
+            return false;
         }
 
-        List<string> late = [.. result.Steps.Where(step => step.IsLate).Select(step => step.User).Intersect(_users)];
+        var late = result.Steps.Where(step => step.IsLate && _users.Contains(step.User)).ToLookup(_pauses.TryLearn);
+        List<string> missed = [.. late[false].Select(step => step.User)];
+        var hasNewPause = late[true].Any();
         _pauses.Confirm(result.Steps);
-        _late.Add(late);
+        _late.Add(missed);
         if (plan is null)
         {
-            _lateWithFaults.Add(late);
+            _lateWithFaults.Add(missed);
         }
         else
         {
-            _tree.Add(result.Steps, plan.Prefix);
+            // Without its prefix, the tree does not give up an order that the run has missed.
+            _tree.Add(result.Steps, hasNewPause ? [] : plan.Prefix);
+            AddGaps(result);
         }
+
+        return hasNewPause;
     }
 
     public IEnumerable<string> FindWarnings()
@@ -78,7 +90,7 @@ internal sealed class OrderSearch
         if (_tree.VaryingUsers.Except(_parallelUsers).Order(StringComparer.Ordinal).ToList() is [_, ..] varying)
         {
             yield return $"The same order led to different requests of {QuotedNames.Format(varying)}, so orders may be "
-                + "missing. Keep random numbers and the real time out of user names, keys, values and decisions.";
+                + "missing. Keep random numbers and the real time out of user names, keys and decisions.";
         }
 
         // In a complete tree, a later run has tried each order that a late request prevented.
@@ -87,8 +99,16 @@ internal sealed class OrderSearch
         {
             yield return $"In {CountedNoun.Format(late.Count, "run")}{kind}, the wait for "
                 + $"{QuotedNames.Format(late.Users)} ran out before a request, so orders{kind} may be missing. Keep "
-                + $"pauses under {DurationText.Exact(UserOrder.MaxWait)}, do not sleep before a retry, and do not name "
-                + "requests that wait for other users, such as a final check.";
+                + $"pauses under {DurationText.Exact(UserOrder.MaxWait)}, and do not name requests that wait for "
+                + "other users, such as a final check.";
+        }
+    }
+
+    private void AddGaps(WorldRunResult result)
+    {
+        foreach (var gap in result.Gaps)
+        {
+            _gaps.TryAdd(gap.Kind, gap);
         }
     }
 

@@ -29,6 +29,9 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
     /// <summary>The selected test. Without one, the first test that reached a limit, or else the last test.</summary>
     public (WorldCase Case, WorldRunResult Result) Focus { get; private set; }
 
+    /// <summary>The first <see cref="WorldRunResult.LateRequest"/> of any test, or null.</summary>
+    public string? LateRequest { get; private set; }
+
     /// <summary>Plans a run of one test. If the program also runs other tests, they have no faults.</summary>
     public static SuiteRun Select(WorldCase worldCase)
     {
@@ -53,6 +56,7 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
     /// <summary>Records the result of a test. Call it after the next test's <see cref="BeginTest"/>.</summary>
     public void EndTest(WorldCase worldCase, WorldRunResult result)
     {
+        LateRequest ??= result.LateRequest;
         var isSelected = _selected is not null && worldCase.Test == _selected.Test;
         if (Focus.Result is null || isSelected || (_selected is null && Focus.Result.Problem is null))
         {

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hunting.Shrinking;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Testing.Hosted;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -13,6 +14,9 @@ internal sealed class SuiteSearch(ScenarioFile file, bool hasFaults = true)
     public const int MaxTests = 10_000;
 
     private const int MaxWarnings = 20;
+
+    private const string NoDelays = "--no-faults delays no responses, so each one precedes the next request. To find "
+        + "races with late responses, such as a stale fill of a cache, run without it.";
 
     // No test has an empty name, so that is the key of the unnamed test.
     private readonly OrderedDictionary<string, WorldSearch> _searches = [];
@@ -38,6 +42,9 @@ internal sealed class SuiteSearch(ScenarioFile file, bool hasFaults = true)
     /// <inheritdoc cref="WorldRunResult.ParallelUsers"/>
     public IReadOnlyCollection<string> ParallelUsers =>
         [.. _searches.Values.SelectMany(search => search.Orders.ParallelUsers).Distinct()];
+
+    /// <inheritdoc cref="OrderSearch.Gaps"/>
+    public IEnumerable<OrderGap> Gaps => _searches.Values.SelectMany(search => search.Orders.Gaps);
 
     /// <summary>Removes the cases that the failure of a suite does not need.</summary>
     /// <remarks>The predicate completes synchronously, so the task is already complete.</remarks>
@@ -75,7 +82,8 @@ internal sealed class SuiteSearch(ScenarioFile file, bool hasFaults = true)
             warnings = [.. warnings[..(MaxWarnings - 1)], $"{omitted} are omitted. Run fewer tests to see them."];
         }
 
-        var tests = SuiteSummary.Describe(_searches.Values, hasFaults);
+        var lines = SuiteSummary.Describe(_searches.Values, hasFaults);
+        List<string> tests = hasFaults ? lines : [NoDelays, .. lines];
         return FaultCoverage.Sum(_searches.Values.Select(search => search.Coverage), runs)
             .ToReport(file, elapsed, warnings, _searches.Keys.Count(name => name.Length > 0), tests);
     }

@@ -26,7 +26,8 @@ internal static class SuiteSummary
         ];
     }
 
-    private static bool LacksOrders(WorldSearch test) => test.Orders is { HasSeveralUsers: true, HasTriedAll: false };
+    private static bool LacksOrders(WorldSearch test) =>
+        test.Orders is { HasSeveralUsers: true, HasTriedAll: false } or { Gaps.Count: > 0 };
 
     private static string DescribeFaults(long count) => count == 0 ? "no faults" : CountedNoun.Format(count, "fault");
 
@@ -35,12 +36,15 @@ internal static class SuiteSummary
         var count = CountedNoun.Format(test.Orders.Count, "order") + (hasFaults ? " without faults" : "");
         var orders = test.Orders switch
         {
-            { HasSeveralUsers: false } => "1 order (fewer than two named users)",
+            { HasSeveralUsers: false, Gaps.Count: 0 } => "1 order (fewer than two named users)",
             { HasTriedAll: true } => $"all {count}",
             { HasUntried: true } => $"{count} (not all)",
             _ => $"{count} (perhaps not all)",
         };
         return $"{(test.Plain.Test is { } name ? $"Test '{name}'" : "The program")}: "
-            + $"{CountedNoun.Format(test.Coverage.Runs, "run")}, {DescribeFaults(test.Coverage.FaultCount)}, {orders}";
+            + $"{CountedNoun.Format(test.Coverage.Runs, "run")}, {DescribeFaults(test.Coverage.FaultCount)}, {orders}"
+            + (test.Orders.Gaps.Count == 0
+                ? ""
+                : $". {string.Join(' ', test.Orders.Gaps.Select(gap => gap.Describe()))}");
     }
 }

@@ -13,6 +13,10 @@ internal sealed class WorldCaseGenerator
     private const int MaxClientFaults = 4;
     private const int MaxBurst = 8;
     private const double LateWriteShare = 0.2;
+    private const double LateResponseShare = 0.2;
+
+    private static readonly ClientFaultKind[] RequestFaults =
+        [ClientFaultKind.DropRequest, ClientFaultKind.LoseResponse, ClientFaultKind.DelayRequest];
 
     private static readonly TimeSpan MinWindow = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan DefaultAttemptTimeout = new Client.DynamoKvClientOptions().AttemptTimeout;
@@ -31,6 +35,9 @@ internal sealed class WorldCaseGenerator
     private readonly FaultTargets _targets;
     private readonly ClientAttempt[] _requests;
     private readonly ClientAttempt[] _writes;
+
+    // The requests whose response another named user of a program can overtake.
+    private readonly ClientAttempt[] _racing;
     private readonly NearMisses<WorldCase> _nearMisses = new();
     private readonly LateWrites _lateWrites = new();
     private readonly bool _hasSetup;
@@ -43,6 +50,8 @@ internal sealed class WorldCaseGenerator
         (_file, _hasSetup) = (file, first.SetUpAt is not null);
         _requests = [.. first.Attempts.Where(attempt => attempt.SentAt >= start && !(attempt.SentAt >= first.SettledAt))];
         _writes = [.. _requests.Where(attempt => attempt.Operation != OperationKind.Get)];
+        var users = first.Steps.Select(step => step.User).ToHashSet();
+        _racing = [.. _requests.Where(attempt => users.Count > 1 && users.Contains(attempt.Client))];
         _targets = new FaultTargets(
             TimeSpan.FromMilliseconds((long)Math.Max(end.TotalMilliseconds * 1.5, MinWindow.TotalMilliseconds)),
             [.. _requests.Select(attempt => attempt.Key).Distinct().Where(key => key.Length > 0).Select(Key.Of)],
@@ -65,6 +74,12 @@ internal sealed class WorldCaseGenerator
     /// <summary>Returns a case that depends only on the seed and on the earlier runs.</summary>
     public WorldCase Generate(int run)
     {
+        var response = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"response {run}"));
+        if (_racing.Length > 0 && response.NextBool(LateResponseShare))
+        {
+            return GenerateLateResponse(response);
+        }
+
         var late = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"late {run}"));
         if (_writes.Length > 0 && late.NextBool(LateWriteShare))
         {
@@ -76,6 +91,15 @@ internal sealed class WorldCaseGenerator
         // Most bugs in applications need client faults, which only the random runs add.
         var isGuided = run > RunPlanner.Lookahead && random.NextBool(0.4);
         return (isGuided ? GenerateGuided(random) : GenerateRandom(run)) with { HasSetup = _hasSetup };
+    }
+
+    // A late read is the usual cause of stale state in a program's memory, so reads are preferred.
+    private WorldCase GenerateLateResponse(DeterministicRandom random)
+    {
+        var reads = Array.FindAll(_racing, attempt => attempt.Operation == OperationKind.Get);
+        var target = Pick(reads.Length > 0 && random.NextBool(0.5) ? reads : _racing, random);
+        var file = _file with { Seed = random.NextUInt64() >> 32 };
+        return new(file, [new(target.Client, target.Number, ClientFaultKind.DelayResponse)]) { HasSetup = _hasSetup };
     }
 
     // The write arrives well after its client has given up and retried.
@@ -178,8 +202,8 @@ internal sealed class WorldCaseGenerator
 
     private ImmutableArray<ClientFault> GenerateClientFaults(DeterministicRandom random)
     {
-        var allKinds = Enum.GetValues<ClientFaultKind>();
-        ClientFaultKind[] kinds = [.. allKinds.Where(_ => random.NextBool(0.5)).DefaultIfEmpty(Pick(allKinds, random))];
+        ClientFaultKind[] kinds =
+            [.. RequestFaults.Where(_ => random.NextBool(0.5)).DefaultIfEmpty(Pick(RequestFaults, random))];
         var faults = new List<ClientFault>();
         for (var left = 1 + random.NextInt32(MaxClientFaults); left > 0; left--)
         {

@@ -16,6 +16,9 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
     private ImmutableArray<string> _users = [];
     private bool _hasSetup;
 
+    // A generated case whose order a pause has spoiled, before the search knew of that pause.
+    private WorldCase? _spoiled;
+
     /// <summary>The case of the first run, which has no faults. After that run, it also has its order.</summary>
     public WorldCase Plain { get; private set; } =
         new(file, []) { Test = test, AvoidsRaces = true, StartsByName = true };
@@ -35,8 +38,8 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
         }
 
         var explores = !hasFaults || (Orders.HasUntried && (Coverage.Runs + 1) % OrderInterval == 0);
-        var worldCase = explores ? PlanOrder(run) : _generator.Generate(run);
-        return worldCase with { Test = test, Users = _users, Pauses = Orders.Pauses, AvoidsRaces = false };
+        var worldCase = explores ? PlanOrder(run) : _spoiled ?? _generator.Generate(run);
+        return Orders.AddPauses(worldCase with { Test = test, Users = _users, AvoidsRaces = false });
     }
 
     /// <summary>Takes the result of the latest case, at which the later cases aim their faults.</summary>
@@ -51,7 +54,8 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
         }
         else
         {
-            Orders.Learn(worldCase.Plan, result);
+            var hasNewPause = Orders.Learn(worldCase.Plan, result);
+            _spoiled = worldCase.Plan is not null ? _spoiled : hasNewPause ? worldCase : null;
         }
 
         if (result.HasPassed)

@@ -27,7 +27,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
                 IsFault = note.Kind == WorldNoteKind.ClientFault,
             },
             Order: 2 * note.AttemptsBefore,
-            IsUnusual: note.Kind != WorldNoteKind.Test));
+            IsUnusual: note.Kind is not (WorldNoteKind.Test or WorldNoteKind.Listing)));
         var stores = result.Log.Where(entry => FindStoredOperation(entry) is not null)
             .ToLookup(entry => FindStoredOperation(entry)!.Value);
         StoryRequest[] sent = [.. StoryRequest.FromRun(result)];
@@ -53,6 +53,14 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         }
 
         return story.ToImmutable();
+    }
+
+    /// <summary>Keeps the application's text on one line, and its control characters out of the terminal.</summary>
+    public static string Clean(string text, int maxLength)
+    {
+        var start = text.EnumerateRunes().Take(maxLength + 1).ToArray();
+        var shown = start.Take(maxLength).Select(rune => Rune.IsControl(rune) ? $"\\u{rune.Value:x4}" : $"{rune}");
+        return string.Concat(shown) + (start.Length > maxLength ? "..." : "");
     }
 
     // Unusual lines and writes take turns, so that neither crowds out the other. The latest writes are preferred,
@@ -243,14 +251,6 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         : ValueExcerpts.DescribeMergeable(value) is { } text ? Clean(excerpts.Focus(text, MaxNoteLength), MaxNoteLength)
         : Utf8.IsValid(value.Span) ? Clean(excerpts.Focus(Encoding.UTF8.GetString(value.Span), MaxValueLength), MaxValueLength)
         : $"{CountedNoun.Format(value.Length, "byte")} of binary data";
-
-    // Keeps the application's text on one line, and keeps its control characters out of the terminal.
-    private static string Clean(string text, int maxLength)
-    {
-        var start = text.EnumerateRunes().Take(maxLength + 1).ToArray();
-        var shown = start.Take(maxLength).Select(rune => Rune.IsControl(rune) ? $"\\u{rune.Value:x4}" : $"{rune}");
-        return string.Concat(shown) + (start.Length > maxLength ? "..." : "");
-    }
 
     private sealed record Candidate(StoryLine Line, int Order, bool IsUnusual, bool IsWrite = false);
 }

@@ -28,36 +28,40 @@ public sealed class TestClusterUserTests(ListeningServer server) : IClassFixture
     }
 
     [Fact]
-    public async Task A_batch_is_one_step_of_the_order_and_a_conditional_put_is_two()
+    public async Task Each_line_of_a_batch_is_a_step_of_the_order_and_a_conditional_put_is_two()
     {
-        using var cluster = server.Runs.CreateTestCluster(Plain with { Order = ["ann", "bob", "ann"] });
+        string[] order = ["bob", "ann", "bob", "ann", "bob"];
+        using var cluster = server.Runs.CreateTestCluster(Plain with { Order = [.. order] });
         using var batch = ServerFixture.CreateTextContent(
-            string.Concat("aba".Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n")),
+            string.Concat("aab".Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n")),
             "application/x-ndjson");
 
         await Task.WhenAll(
             SendAsync(cluster, "bob", "data:batch", batch), PutAsync(cluster, "ann", ifNoneMatch: "\"AA\""));
 
-        Assert.Equal(["ann", "bob", "bob", "bob", "ann"], GetSenders(cluster));
-        Assert.Null(cluster.TestCluster!.GetResult(null).Divergence);
+        var result = cluster.TestCluster!.GetResult(null);
+        Assert.Equal(order, GetSenders(cluster));
+        Assert.Equal("akakb", string.Concat(result.Attempts.Select(attempt => attempt.Key)));
+        Assert.Equal((null, 0), (result.Divergence, result.ParallelUsers.Length));
     }
 
     [Fact]
-    public async Task A_step_has_the_content_of_every_line_of_its_batch()
+    public async Task Steps_are_compared_by_method_and_key_but_not_by_value()
     {
         using var cluster = server.Runs.CreateTestCluster(Plain);
+        using var batch = ServerFixture.CreateTextContent(
+            """
+            {"op":"put","key":"k","value":"12:00"}
+            {"op":"put","key":"k","value":"12:01"}
+            {"op":"put","key":"other","value":"12:00"}
+            {"op":"get","key":"k"}
+            """,
+            "application/x-ndjson");
 
-        foreach (var values in "xy xy zy xz".Split(' '))
-        {
-            using var batch = ServerFixture.CreateTextContent(
-                string.Concat(values.Select(value => $$"""{"op":"put","key":"k","value":"{{value}}"}""" + "\n")),
-                "application/x-ndjson");
-            await SendAsync(cluster, "ann", "data:batch", batch);
-        }
+        await SendAsync(cluster, "ann", "data:batch", batch);
 
-        var result = cluster.TestCluster!.GetResult(null);
-        Assert.Equal([2, 1, 1], result.Steps.CountBy(step => step.Content).Select(pair => pair.Value));
-        Assert.Empty(result.ParallelUsers);
+        var steps = cluster.TestCluster!.GetResult(null).Steps;
+        Assert.Equal([2, 1, 1], steps.CountBy(step => step.Content).Select(pair => pair.Value));
     }
 
     [Fact]

@@ -125,6 +125,26 @@ public sealed class ProgramSuiteTests : IDisposable
             write, await File.ReadAllTextAsync(page, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(1, "a", true)]
+    [InlineData(3, "a", true)]
+    [InlineData(1, "a > part", false)]
+    public async Task A_failure_names_a_request_after_the_end_of_its_test(int failing, string ended, bool isLate)
+    {
+        var (code, text) = await SearchAsync(async () =>
+        {
+            await PassAsync("a", "a > part");
+            await ControlAsync(new { action = "end_test", name = "a > part" });
+            await (ended == "a" ? ControlAsync(new { action = "end_test", name = "a" }) : Task.CompletedTask);
+            await PutAsync();
+            await PassAsync("b");
+            return new ProgramExit(Runs == failing ? 1 : 0);
+        });
+
+        Assert.Equal(1, code);
+        Assert.Equal(isLate, Regex.IsMatch(text, "'PUT cart' arrived after the test 'a.*' had ended. .* not await"));
+    }
+
     [Fact]
     public async Task A_failure_of_the_first_run_is_not_blamed_on_the_last_test()
     {

@@ -151,13 +151,76 @@ public sealed class OrderSearchTests
         Assert.Matches(@"\(perhaps not all\)\nWarning: In \d runs?, the wait for 'b' ran out", report);
     }
 
-    [Fact]
-    public async Task A_pause_that_only_the_runs_with_faults_have_is_named()
+    [Theory]
+    [InlineData(100, "$")]
+    [InlineData(1_100, @"\nWarning: In \d+ runs? with faults, the wait for 'b'")]
+    public async Task A_pause_that_only_the_runs_with_faults_have_is_learned_or_named(int pause, string ending)
     {
         var (_, report) = await HuntAsync(
+            run => [Repeat("a", 2), Repeat("b", 2) with { Pause = run > 15 ? pause : 0 }], limit: 40, hasFaults: true);
+
+        Assert.Matches($"all 6 orders without faults{ending}", report);
+    }
+
+    [Fact]
+    public async Task A_run_with_faults_that_shows_a_new_pause_is_repeated()
+    {
+        var (runs, _) = await HuntAsync(
             run => [Repeat("a", 2), Repeat("b", 2) with { Pause = run > 15 ? 100 : 0 }], limit: 40, hasFaults: true);
 
-        Assert.Matches(@"all 6 orders without faults\nWarning: In \d+ runs? with faults, the wait for 'b'", report);
+        var late = Assert.Single(runs, run => run.Result.Steps.Any(step => step.IsLate));
+        Assert.Equal(WorldCaseText.Format(late.Case), WorldCaseText.Format(runs[runs.IndexOf(late) + 1].Case));
+    }
+
+    [Theory]
+    [InlineData(0, 60)]
+    [InlineData(0, 400)]
+    [InlineData(0, 900)]
+    [InlineData(600, 400)]
+    public async Task A_pause_that_the_first_run_lacks_hides_no_order(int start, int pause)
+    {
+        var (runs, report) = await HuntAsync(
+            run => [Repeat("a", 2), run == 1 ? Repeat("b", 3) : Repeat("b", 3) with { Start = start, Pause = pause }]);
+
+        Assert.Equal(10, CountOrders(runs));
+        Assert.EndsWith("all 10 orders", report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_unnamed_request_between_named_ones_is_named_in_the_line_of_its_test()
+    {
+        var (_, report) = await HuntAsync(_ =>
+            [Repeat("a", 2) with { Pause = 10 }, Repeat("b", 2), new("client", ["GET\nk"]) { Start = 5 }]);
+
+        Assert.Contains(
+            @"6 orders (perhaps not all). The unnamed request 'GET\u000ak' came between",
+            report,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, 2, true)]
+    [InlineData(true, 1, false)]
+    [InlineData(false, 2, false)]
+    public async Task Only_a_hunt_with_faults_and_several_users_delays_responses(bool hasFaults, int users, bool delays)
+    {
+        var search = new WorldSearch(Plain.File, hasFaults: hasFaults);
+        var (ordered, _) = await ScriptedProgram.RunAsync(search.Plain, Repeat("a", 1), Repeat("b", users - 1));
+
+        search.Learn(search.Plain, ordered with { Attempts = [ordered.Attempts[0] with { Client = "a" }] });
+
+        Assert.Equal(delays, Enumerable.Range(2, 60).SelectMany(run => search.GetCase(run).ClientFaults)
+            .Any(fault => fault.Kind == ClientFaultKind.DelayResponse));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_report_says_whether_it_delays_no_responses(bool hasFaults)
+    {
+        var (_, report) = await HuntAsync(_ => [Repeat("a", 1), Repeat("b", 1)], limit: 3, hasFaults);
+
+        Assert.Equal(!hasFaults, report.Contains("delays no responses", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -173,8 +236,8 @@ public sealed class OrderSearchTests
     {
         var (runs, report) = await HuntAsync(_ => [Repeat("a", 3), Repeat("b", 3), Repeat("c", 1) with { Phase = 1 }]);
 
-        // One run is lost to finding out that the last user waits.
-        Assert.Equal(20, CountOrders(runs.Take(21)));
+        // Two runs are lost to finding out that the last user waits, and does not merely pause.
+        Assert.Equal(20, CountOrders(runs.Take(22)));
         Assert.Matches(@"20 orders \(perhaps not all\)\nWarning: .* the wait for 'c' ran out", report);
     }
 

@@ -24,13 +24,13 @@ internal static class ScriptedProgram
             var phase = senders.Min(sender => sender.User.Phase);
             foreach (var sender in senders.Where(one => one.User.Phase == phase && one.Turn is null && one.Wait-- == 0))
             {
-                sender.Turn = turns.TakeAsync(sender.User.Name, CancellationToken.None);
+                sender.Turn = turns.TakeAsync(sender.User.Name, sender.Keys.Current, CancellationToken.None);
             }
 
             for (; FindGranted() is { } granted; served++)
             {
                 using var turn = await granted.Turn!;
-                turn.Extend(new ClientRequest.Get(default, Key.Of(granted.Keys.Current), RequestOptions.None));
+                turn.Extend();
                 (granted.Turn, granted.Wait) = (null, granted.User.Pause);
                 steps += granted.User.Name == TestCluster.UnnamedUser ? 0 : 1;
                 if (!granted.Keys.MoveNext())

@@ -174,7 +174,7 @@ public sealed class UserTurnsTests
     {
         var turns = new UserTurns(WithOrder("abb"), _time);
         using var disconnect = new CancellationTokenSource();
-        var held = turns.TakeAsync("b", disconnect.Token);
+        var held = turns.TakeAsync("b", "GET k", disconnect.Token);
 
         await disconnect.CancelAsync();
 
@@ -201,7 +201,7 @@ public sealed class UserTurnsTests
     private static string GetOrder(UserTurns turns) => string.Concat(turns.AddTo(Empty).Order);
 
     private static Task<UserTurns.Turn> Request(UserTurns turns, string user) =>
-        turns.TakeAsync(user, TestContext.Current.CancellationToken);
+        turns.TakeAsync(user, "GET k", TestContext.Current.CancellationToken);
 
     private async Task<(string Order, string? Divergence)> RunAsync(WorldCase worldCase, params User[] users)
     {
