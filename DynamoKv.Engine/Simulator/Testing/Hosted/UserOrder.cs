@@ -137,6 +137,11 @@ internal sealed class UserOrder(WorldCase worldCase)
             var user = worldCase.Order[_position];
             if (waiting.Contains(user))
             {
+                if (GetHandlingEnd(user, waiting) is var end && now < end)
+                {
+                    return (null, end);
+                }
+
                 _position++;
                 return (user, TimeSpan.Zero);
             }
@@ -153,6 +158,13 @@ internal sealed class UserOrder(WorldCase worldCase)
         Diverge($"the order ends there, but '{waiting[0]}' sent another request");
         return null;
     }
+
+    // Without this wait, a user that handles its response slowly could make a delayed response seem unnecessary.
+    private TimeSpan GetHandlingEnd(string next, List<string> waiting) =>
+        worldCase.IsOrderTentative && IsOrdering && _recorded is [.., var previous] && previous != next
+        && IsNamed(previous) && !waiting.Contains(previous) && _lastActive.TryGetValue(previous, out var last)
+            ? last + QuietTime
+            : TimeSpan.Zero;
 
     // Returns null after the end of the plan's prefix, or once the program has left it.
     private (string? User, TimeSpan Until)? FollowPlan(List<string> waiting, TimeSpan now)

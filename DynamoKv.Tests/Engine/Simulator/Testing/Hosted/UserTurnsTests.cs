@@ -154,6 +154,36 @@ public sealed class UserTurnsTests
     }
 
     [Fact]
+    public async Task A_tentative_order_lets_a_user_handle_its_response_before_the_next_user()
+    {
+        var turns = new UserTurns(WithOrder("ab") with { IsOrderTentative = true }, _time);
+        (await Request(turns, "a")).Dispose();
+        _ = Request(turns, "b");
+
+        _time.Advance(UserOrder.QuietTime - Millisecond);
+        Assert.Equal("a", GetOrder(turns));
+        _time.Advance(Millisecond);
+        Assert.Equal("ab", GetOrder(turns));
+    }
+
+    [Fact]
+    public async Task Another_user_overtakes_a_delayed_response_whatever_the_seed()
+    {
+        foreach (var worldCase in Enumerable.Range(1, 10).Select(WithSeed))
+        {
+            var turns = new UserTurns(worldCase, _time);
+            var first = Request(turns, "a");
+            _time.Advance(UserOrder.StartTime);
+            (await first).Extend();
+            _ = Request(turns, "b");
+
+            _ = turns.DelayResponseAsync(await first, TestContext.Current.CancellationToken);
+
+            Assert.Equal("ab", GetOrder(turns));
+        }
+    }
+
+    [Fact]
     public async Task A_turn_keeps_other_requests_out_until_it_is_idle_for_too_long()
     {
         var turns = new UserTurns(WithOrder("aab"), _time);
