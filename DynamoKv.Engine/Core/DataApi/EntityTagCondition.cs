@@ -3,9 +3,13 @@ using System.Text.RegularExpressions;
 namespace DynamoKv.Engine.DataApi;
 
 /// <summary>A parsed If-Match or If-None-Match header (RFC 9110, sections 13.1.1 and 13.1.2).</summary>
+/// <remarks>
+/// The W/ prefix is ignored, although the RFC says that a weak tag never satisfies If-Match. The store issues only
+/// strong tags, so a weak one with the same text names the same version, and was marked by a proxy that compresses.
+/// </remarks>
 /// <param name="IsWildcard">True for *, which matches any live version.</param>
 /// <param name="Tags">The ETags without quotes. Empty for *.</param>
-internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList<(bool IsWeak, string Tag)> Tags)
+internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList<string> Tags)
 {
     /// <summary>
     /// Parses a list of ETags, or returns null if it is malformed. Unquoted ETags are accepted because some clients
@@ -31,12 +35,11 @@ internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList
 
     /// <summary>Returns true if the header matches the stored ETag.</summary>
     /// <param name="current">The stored version's strong ETag, including quotes.</param>
-    /// <param name="isStrong">True for strong comparison, in which a weak ETag never matches.</param>
-    public bool Matches(string current, bool isStrong)
+    public bool Matches(string current)
     {
-        foreach (var (isWeak, tag) in Tags)
+        foreach (var tag in Tags)
         {
-            if (!(isWeak && isStrong) && current.AsSpan(1, current.Length - 2).SequenceEqual(tag))
+            if (current.AsSpan(1, current.Length - 2).SequenceEqual(tag))
             {
                 return true;
             }
@@ -45,11 +48,8 @@ internal sealed partial record EntityTagCondition(bool IsWildcard, IReadOnlyList
         return IsWildcard;
     }
 
-    private static (bool IsWeak, string Tag) ParseTag(string text)
-    {
-        var isWeak = text.StartsWith("W/", StringComparison.Ordinal);
-        return (isWeak, (isWeak ? text[2..] : text).Trim('"'));
-    }
+    private static string ParseTag(string text) =>
+        (text.StartsWith("W/", StringComparison.Ordinal) ? text[2..] : text).Trim('"');
 
     // Atomic groups prevent backtracking on invalid input. Empty list elements are allowed.
     [GeneratedRegex("""^[\s,]*(?<tag>(?>(?:W/)?(?:"[^"]*"|[^\s",*]+)))(?>\s*,[\s,]*(?<tag>(?:W/)?(?:"[^"]*"|[^\s",*]+)))*[\s,]*$""", RegexOptions.CultureInvariant)]

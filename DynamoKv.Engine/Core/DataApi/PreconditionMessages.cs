@@ -30,10 +30,6 @@ internal sealed class PreconditionMessages(string ifMatch, string ifNoneMatch)
         $"The stored version does not match {ifMatch}, so nothing was changed. Read the key again, and retry with the "
         + $"new ETag in {ifMatch}.";
 
-    public string WeakTag =>
-        $"A weak ETag never satisfies {ifMatch}, so nothing was changed. Remove the W/ prefix, which a proxy may have "
-        + "added, and retry.";
-
     public string ExcludedTag =>
         $"The stored version matches {ifNoneMatch}, so nothing was changed. To change this version, replace "
         + $"{ifNoneMatch} with {ifMatch} and the same ETag.";

@@ -28,7 +28,7 @@ internal sealed record WriteConditions(EntityTagCondition? IfMatch, EntityTagCon
     /// <param name="tag">The stored version's quoted ETag, or null if the key has no live value.</param>
     /// <param name="lastModified">The write time of the stored version, in Unix seconds.</param>
     public bool AllowsWrite(string? tag, long lastModified) =>
-        IsUnchanged(tag, lastModified) && !(tag is not null && IfNoneMatch?.Matches(tag, isStrong: false) == true);
+        IsUnchanged(tag, lastModified) && !(tag is not null && IfNoneMatch?.Matches(tag) == true);
 
     /// <summary>Explains why the stored version does not satisfy the preconditions, and what to send instead.</summary>
     public string DescribeFailure(string? tag, long lastModified)
@@ -40,9 +40,7 @@ internal sealed record WriteConditions(EntityTagCondition? IfMatch, EntityTagCon
 
         if (!IsUnchanged(tag, lastModified))
         {
-            return IfMatch is null ? Messages.Modified
-                : IfMatch.Matches(tag, isStrong: false) ? Messages.WeakTag
-                : Messages.StaleTag;
+            return IfMatch is null ? Messages.Modified : Messages.StaleTag;
         }
 
         return IfMatch is not null ? Messages.Contradictory
@@ -51,6 +49,6 @@ internal sealed record WriteConditions(EntityTagCondition? IfMatch, EntityTagCon
     }
 
     public bool IsUnchanged(string? tag, long lastModified) =>
-        (IfMatch is null || (tag is not null && IfMatch.Matches(tag, isStrong: true)))
+        (IfMatch is null || (tag is not null && IfMatch.Matches(tag)))
         && !(tag is not null && IfUnmodifiedSince is { } since && lastModified > since);
 }

@@ -92,7 +92,7 @@ internal sealed record Preconditions(WriteConditions ForWrites)
     /// <summary>Returns the status for a conditional read of an existing value: 200, 304 or 412.</summary>
     public int GetReadStatus(string tag, DateTimeOffset lastModified) =>
         !ForWrites.IsUnchanged(tag, lastModified.ToUnixTimeSeconds()) ? StatusCodes.Status412PreconditionFailed
-        : ForWrites.IfNoneMatch?.Matches(tag, isStrong: false) ?? lastModified <= IfModifiedSince
+        : ForWrites.IfNoneMatch?.Matches(tag) ?? lastModified <= IfModifiedSince
             ? StatusCodes.Status304NotModified
         : StatusCodes.Status200OK;
 

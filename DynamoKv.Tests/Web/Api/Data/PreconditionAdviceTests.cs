@@ -14,7 +14,7 @@ public sealed class PreconditionAdviceTests(SharedServer server)
 
     [Theory]
     [InlineData("If-Match", "\"stale\"", 412, "retry with the new ETag in If-Match")]
-    [InlineData("If-Match", "W/{}", 412, "Remove the W/ prefix")]
+    [InlineData("If-Match", "W/\"stale\"", 412, "retry with the new ETag in If-Match")]
     [InlineData("If-Match", "\"open", 400, "Send a quoted ETag from an earlier read")]
     [InlineData("If-None-Match", "*", 412, "replace If-None-Match " + ReplaceWithIfMatch)]
     [InlineData("If-None-Match", "{}", 412, "replace If-None-Match with If-Match and the same ETag")]

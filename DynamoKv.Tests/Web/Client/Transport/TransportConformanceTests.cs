@@ -71,8 +71,8 @@ public sealed class TransportConformanceTests(ExampleServer server) : IClassFixt
             await run.DeleteAsync(key, IfMatch("*"));
             var first = (await run.PutAsync(key, "1", IfAbsent))!.ETag;
             await run.PutAsync(key, "2", IfAbsent);
-            await run.PutAsync(key, "3", IfMatch($"W/{first}"));
-            await run.PutAsync(key, "4", IfMatch($"\"other\", {first}"));
+            await run.PutAsync(key, "3", IfMatch("W/\"other\""));
+            await run.PutAsync(key, "4", IfMatch($"\"other\", W/{first}"));
             await run.PutAsync(key, "5", IfMatch(first));
             await run.DeleteAsync(key, IfMatch(first));
             await run.DeleteAsync(key, IfAbsent);

@@ -62,7 +62,7 @@ internal static class ApiDescriptions
 
         ### Preconditions
 
-        - Separate multiple tags with commas. Quotes are optional. Weak tags (`W/"..."`) never satisfy `If-Match`.
+        - Separate multiple tags with commas. Quotes are optional. A `W/` prefix, which a proxy may add, is ignored.
         - All three HTTP date formats work, with one-second resolution. A date is ignored if it is invalid or the
         corresponding tag header is present. Simulated time starts in 1970.
         - A write with `If-Unmodified-Since` returns 400 unless it also has a context, an `If-Match` tag or
