@@ -35,9 +35,10 @@ internal sealed class NginxProxy : IAsyncDisposable
     private static string ExamplePath => Repository.GetPath("deploy/nginx.conf");
 
     /// <summary>Starts nginx with deploy/nginx.conf. Only the addresses and the certificate are replaced.</summary>
-    public static Task<NginxProxy> StartExampleAsync(string server) => StartAsync("https", (proxy, port) =>
-        new StringBuilder(File.ReadAllText(ExamplePath))
-            .Replace("127.0.0.1:8080", new Uri(server).Authority)
+    /// <remarks>The surrounding site compresses every response, as many do.</remarks>
+    public static Task<NginxProxy> StartExampleAsync(params string[] servers) => StartAsync("https", (proxy, port) =>
+        new StringBuilder("gzip on; gzip_types *; gzip_min_length 0;\n" + File.ReadAllText(ExamplePath))
+            .Replace("127.0.0.1:8080", string.Join("; server ", servers.Select(server => new Uri(server).Authority)))
             .Replace("listen 443", $"listen 127.0.0.1:{port}")
             .Replace("/etc/ssl/certs/kv.example.com.pem", proxy.WriteCertificateAndKey())
             .Replace("/etc/ssl/private/kv.example.com.key", Path.Combine(proxy._folder, "key.pem"))

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -114,6 +115,45 @@ public sealed partial class NginxTests
         using var response = await client.PutAsync("/kv/api/v1/data/a//b%2F%2541", value, Cancellation);
 
         Assert.Equal("a//b/%41", (await BufferedResponse.ReadAsync(response))["key"].GetString());
+    }
+
+    [Theory]
+    [InlineData("/kv/api/v1/data/a//b")]
+    [InlineData("/kv/api/v1/data/k?timeout_ms=5000")]
+    [InlineData("/kv/api/v1/runs/main/data/k")]
+    [InlineData("/kv/buckets/b/keys/k")]
+    public async Task The_example_keeps_ETags_strong(string path)
+    {
+        await using var server = await RealServer.StartAsync(NginxProxy.ExampleSettings);
+        await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
+        using var client = proxy.CreateClient();
+        client.DefaultRequestHeaders.Add("Accept-Encoding", "gzip");
+        using var value = ServerFixture.CreateTextContent("milk", "text/plain");
+        using var put = await client.PutAsync(path, value, Cancellation);
+
+        using var read = await client.GetAsync(path, Cancellation);
+
+        Assert.False(read.EnsureSuccessStatusCode().Headers.ETag!.IsWeak);
+    }
+
+    [Fact]
+    public async Task The_example_repeats_a_read_that_a_frozen_node_ignores_and_then_avoids_the_node()
+    {
+        using var frozen = new TcpListener(IPAddress.Loopback, 0);
+        frozen.Start();
+        await using var server = await RealServer.StartAsync(NginxProxy.ExampleSettings);
+        await using var proxy = await NginxProxy.StartExampleAsync($"http://{frozen.LocalEndpoint}", server.Address);
+        using var client = proxy.CreateClient();
+
+        for (var read = 0; read < 3; read++)
+        {
+            using var response = await client.GetAsync("/kv/api/v1/data/a//b", Cancellation);
+            Assert.Equal("a//b", (await BufferedResponse.ReadAsync(response))["key"].GetString());
+        }
+
+        Assert.True(frozen.Pending());
+        using var first = await frozen.AcceptSocketAsync(Cancellation);
+        Assert.False(frozen.Pending());
     }
 
     private static async Task<BufferedResponse> SignInAsync(HttpClient client, NginxProxy proxy, string path)
