@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Benchmarks.Serving;
 
@@ -23,7 +24,7 @@ internal sealed class BaselineProcess : IDisposable
     {
         if (!_process.HasExited)
         {
-            _process.Kill(entireProcessTree: true);
+            _process.KillTreeExceptOnMacOS();
             _process.WaitForExit(5_000);
         }
 

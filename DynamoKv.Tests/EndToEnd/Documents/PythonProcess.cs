@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Documents;
 
@@ -44,7 +45,7 @@ internal sealed class PythonProcess : IDisposable
 
     public void Dispose()
     {
-        _process.Kill(entireProcessTree: true);
+        _process.KillTreeExceptOnMacOS();
         _process.WaitForExit();
         _process.Dispose();
     }

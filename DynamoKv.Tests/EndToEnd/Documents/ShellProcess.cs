@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Tests.Documents;
 
@@ -40,7 +41,7 @@ internal sealed class ShellProcess : IDisposable
 
     public void Dispose()
     {
-        _process.Kill(entireProcessTree: true);
+        _process.KillTreeExceptOnMacOS();
         _process.WaitForExit();
         _process.Dispose();
     }

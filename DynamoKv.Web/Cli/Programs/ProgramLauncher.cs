@@ -13,9 +13,9 @@ namespace DynamoKv.Web.Cli.Programs;
 internal sealed class ProgramLauncher
 {
     public const string TestVariable = "DYNAMOKV_TEST";
+    public const string Shell = "/bin/sh";
 
     private const string LoopbackHosts = "127.0.0.1,localhost";
-    private const string Shell = "/bin/sh";
     private const int UnknownFormat = 8; // ENOEXEC on Linux and macOS.
 
     // A daemon that has left the process group can keep the pipes open forever.
@@ -41,7 +41,9 @@ internal sealed class ProgramLauncher
     /// <exception cref="SettingException">The program cannot be started.</exception>
     public async Task<ProgramExit> RunAsync(string url, string? test, CancellationToken cancellationToken)
     {
+        using var watchdog = OperatingSystem.IsWindows() ? null : new ProgramWatchdog();
         using var process = Start(_commandLine, url, test);
+        watchdog?.Watch(process);
         var stopper = new ProgramStopper(process);
         using var signals = new TerminationSignals(
             signal => stopper.StopAsync(signal).Wait(CancellationToken.None), stopper.Kill);
@@ -113,6 +115,11 @@ internal sealed class ProgramLauncher
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        if (OperatingSystem.IsWindows())
+        {
+            start.KillOnParentExit = true;
+        }
+
         SetVariables(start.Environment, url, test);
         try
         {

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Web.Cli.Programs;
 
@@ -34,7 +35,7 @@ internal sealed class ProgramStopper(Process process)
         {
             if (!process.HasExited)
             {
-                process.Kill(entireProcessTree: true);
+                process.KillTreeExceptOnMacOS();
             }
         }
         catch (Exception error) when (error is AggregateException or Win32Exception or InvalidOperationException)

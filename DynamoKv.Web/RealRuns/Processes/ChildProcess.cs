@@ -55,12 +55,12 @@ internal class ChildProcess : IDisposable
         }
     }
 
-    /// <summary>Kills the process and its children if it is still running.</summary>
+    /// <summary>Kills the process if it is still running, and its children except on macOS.</summary>
     public void Dispose()
     {
         if (!Exit.IsCompleted)
         {
-            _process.Kill(entireProcessTree: true);
+            _process.KillTreeExceptOnMacOS();
             _process.WaitForExit(TimeSpan.FromSeconds(5));
         }
 

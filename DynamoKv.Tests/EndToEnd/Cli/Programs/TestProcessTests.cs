@@ -132,6 +132,7 @@ public sealed class TestProcessTests : IDisposable
     [Theory]
     [InlineData("TERM", 2)]
     [InlineData("HUP", 129)]
+    [InlineData("KILL", 137)]
     public async Task A_signal_ends_the_program_and_its_children(string signal, int code)
     {
         Requires.Linux("the 'env --default-signal' command");

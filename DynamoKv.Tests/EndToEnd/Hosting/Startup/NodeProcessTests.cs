@@ -21,7 +21,7 @@ public sealed class NodeProcessTests : IDisposable
         {
             if (!process.HasExited)
             {
-                process.Kill(entireProcessTree: true);
+                process.KillTreeExceptOnMacOS();
                 process.WaitForExit(Eventually.Timeout);
             }
 
