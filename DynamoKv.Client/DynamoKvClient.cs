@@ -12,11 +12,14 @@ namespace DynamoKv.Client;
 /// routing table, the retry budget and the actors of mergeable types. It reports traces to the activity source
 /// <c>DynamoKv.Client</c>, without keys, values or tokens.
 /// </remarks>
-public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
+public sealed class DynamoKvClient : IDynamoKvClient, IDisposable, IAsyncDisposable
 {
+    private static readonly TimeSpan MaxDisposalTime = TimeSpan.FromSeconds(5);
+
     private readonly INodeTransport _transport;
     private readonly RetryRunner _runner;
     private readonly HttpClient? _ownedHttpClient;
+    private readonly bool _isSimulated;
     private volatile bool _isDisposed;
 
     /// <summary>Creates a client with the default options.</summary>
@@ -36,6 +39,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _transport = new HttpNodeTransport(_ownedHttpClient, settings);
         _runner = new RetryRunner(settings, _transport, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        FinalFlush = new FinalFlush(Cache);
         SerializerOptions = options.SerializerOptions;
     }
 
@@ -55,14 +59,16 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         _transport = new HttpNodeTransport(httpClient, settings);
         _runner = new RetryRunner(settings, _transport, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        FinalFlush = new FinalFlush(Cache);
         SerializerOptions = options.SerializerOptions;
     }
 
     internal DynamoKvClient(DynamoKvClientOptions options, INodeTransport transport, Random random)
     {
-        _transport = transport;
+        (_transport, _isSimulated) = (transport, true);
         _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), transport, random);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
+        FinalFlush = new FinalFlush(Cache);
         SerializerOptions = options.SerializerOptions;
     }
 
@@ -70,6 +76,8 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     public JsonSerializerOptions? SerializerOptions { get; }
 
     internal MergeableCache Cache { get; }
+
+    internal FinalFlush FinalFlush { get; }
 
     // Jitter must differ between processes, so a real client has no fixed seed.
     private static Random SystemRandom => Random.Shared;
@@ -80,9 +88,12 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         OperationValidator.ValidateRead(key, options);
-        var call = new RetriedCall<GetResult>("get", (node, token) => _transport.GetAsync(node, key, options, token))
+        var progress = new ReadProgress(options?.QuorumTimeout);
+        var call = new RetriedCall<GetResult>(
+            "get", (node, token) => _transport.GetAsync(node, key, options, progress, token))
         {
             Key = key,
+            Read = progress,
         };
         return AddLastDeleteAsync(key, _runner.RunAsync(call, cancellationToken));
     }
@@ -120,6 +131,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         ArgumentNullException.ThrowIfNull(merge);
         OperationValidator.ValidateRead(key, options?.Read);
         OperationValidator.ValidateWriteOptions(options?.Write, isDelete: false);
+        FinalFlush.Include(options?.HandleCache);
         var update = new KeyUpdater(this, _runner.Policy, key, change, merge, options).RunAsync(cancellationToken);
 
         // Only a mergeable handle observes the reads, and it reports its own calls.
@@ -145,13 +157,31 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
 
     /// <summary>
     /// Cancels the client's background requests, and closes its connections, unless the caller supplied the
-    /// <see cref="HttpClient"/>.
+    /// <see cref="HttpClient"/>. Unlike <see cref="DisposeAsync"/>, this method drops pending changes.
     /// </summary>
     public void Dispose()
     {
         _isDisposed = true;
         _runner.Dispose();
         _ownedHttpClient?.Dispose();
+    }
+
+    /// <summary>
+    /// Tries for up to five seconds to write the pending changes of mergeable types, and then disposes the client. To
+    /// learn whether they were stored, call <see cref="Mergeable.MergeableClientExtensions.FlushAsync"/> first.
+    /// </summary>
+    public async ValueTask DisposeAsync()
+    {
+        // A host that has used up its time for stopping must not wait again when it disposes its services.
+        // After a simulation has ended, its clock no longer advances, so the timeout would never fire.
+        var canWait = !FinalFlush.HasRun && (!_isSimulated || ISimulationContext.IsActive);
+        if (canWait && !_isDisposed && FinalFlush.GetPending().Length > 0)
+        {
+            using var timeout = new CancellationTokenSource(MaxDisposalTime, Cache.Time);
+            await FinalFlush.RunAsync(timeout.Token).ConfigureAwait(ISimulationContext.IsActive);
+        }
+
+        Dispose();
     }
 
     private static DynamoKvClientOptions CreateOptions(Uri[] nodes)

@@ -14,7 +14,8 @@ public static class DynamoKvServiceCollectionExtensions
 
     /// <summary>
     /// Registers <see cref="IDynamoKvClient"/> as a singleton, so that all requests share one retry budget. The client
-    /// uses the container's <see cref="TimeProvider"/>, if there is one.
+    /// uses the container's <see cref="TimeProvider"/>, if there is one. When the host stops, the client writes its
+    /// pending changes within the host's shutdown timeout, and logs an error if any remain.
     /// </summary>
     /// <remarks>
     /// The client does not inherit resilience handlers from <c>ConfigureHttpClientDefaults</c>.
@@ -35,8 +36,10 @@ public static class DynamoKvServiceCollectionExtensions
             .Configure<IServiceProvider>((options, provider) =>
                 options.TimeProvider = provider.GetService<TimeProvider>() ?? options.TimeProvider)
             .Configure(configure);
-        services.TryAddSingleton(provider => new DynamoKvClient(
-            GetOptions(provider), provider.GetRequiredService<IHttpClientFactory>().CreateClient(HttpClientName)));
+        services.TryAddSingleton<ShutdownFlushService>();
+        services.AddHostedService(provider => provider.GetRequiredService<ShutdownFlushService>());
+        services.TryAddSingleton(provider => provider.GetRequiredService<ShutdownFlushService>().Watch(new(
+            GetOptions(provider), provider.GetRequiredService<IHttpClientFactory>().CreateClient(HttpClientName))));
         services.TryAddSingleton<IDynamoKvClient>(provider => provider.GetRequiredService<DynamoKvClient>());
 
         // The handler renews its own connections, so the factory does not need to replace it.

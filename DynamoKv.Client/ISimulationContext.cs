@@ -13,6 +13,10 @@ internal interface ISimulationContext
     /// </summary>
     static bool IsActive => Current is not null;
 
+    /// <summary><see cref="IsActive"/> in the form that can be combined with other options.</summary>
+    static ConfigureAwaitOptions AwaitOptions =>
+        IsActive ? ConfigureAwaitOptions.ContinueOnCapturedContext : ConfigureAwaitOptions.None;
+
     TimeProvider Time { get; }
 
     Random ActorRandom { get; }

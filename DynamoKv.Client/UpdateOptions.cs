@@ -1,3 +1,5 @@
+using DynamoKv.Client.Mergeable.Caching;
+
 namespace DynamoKv.Client;
 
 /// <summary>Options for <see cref="IDynamoKvClient.UpdateAsync"/>.</summary>
@@ -32,4 +34,7 @@ public sealed record UpdateOptions
 
     /// <summary>Receives each read before the change function runs.</summary>
     internal Action<GetResult>? OnRead { get; init; }
+
+    /// <summary>The cache of the mergeable handle that makes the update. Each decorator has its own.</summary>
+    internal MergeableCache? HandleCache { get; init; }
 }

@@ -7,8 +7,28 @@ internal sealed class FailoverPlan(NodeRotation nodes, BackoffPolicy policy, Tim
     private readonly long[] _failedAt = new long[nodes.Count];
     private DynamoKvException? _mostInformative;
     private int _waits;
+    private int? _reservedNode;
 
     public int Failures { get; private set; }
+
+    /// <summary>True from a successful <see cref="TryReserveOther"/> until the current attempt has failed.</summary>
+    public bool HasReservation => _reservedNode is not null;
+
+    /// <summary>
+    /// Pays for a next attempt on a prompt node that the request has not tried, while the current attempt is still
+    /// open. Returns false if there is no such node, or if the limits allow no retry.
+    /// </summary>
+    public bool TryReserveOther(int currentNode)
+    {
+        if (Failures + 1 >= policy.MaxAttempts)
+        {
+            return false;
+        }
+
+        var other = nodes.Choose(node => node != currentNode && _lastErrors[node] is null && nodes.IsPrompt(node));
+        _reservedNode = other >= 0 && policy.Budget.TrySpend() ? other : null;
+        return HasReservation;
+    }
 
     /// <summary>Records a failed attempt and plans the next one. Returns false if the request must give up.</summary>
     public bool TryContinue(int failedNode, DynamoKvException error, out int nextNode, out TimeSpan delay)
@@ -20,6 +40,12 @@ internal sealed class FailoverPlan(NodeRotation nodes, BackoffPolicy policy, Tim
         if (++Failures >= policy.MaxAttempts)
         {
             return false;
+        }
+
+        if (_reservedNode is { } reserved)
+        {
+            (nextNode, _reservedNode) = (reserved, null);
+            return true;
         }
 
         nextNode = nodes.Choose(node => _lastErrors[node] is null);

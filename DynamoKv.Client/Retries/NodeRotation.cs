@@ -97,6 +97,40 @@ internal sealed class NodeRotation(
         }
     }
 
+    /// <summary>
+    /// Returns true if the node has answered any request in the second half of an attempt's wait, so it is not frozen.
+    /// Responses in the first half may have left the node before it froze.
+    /// </summary>
+    public bool IsAnsweringOthers(int node, TimeSpan sentAt)
+    {
+        lock (_gate)
+        {
+            return _records[node].AnsweredAt > (sentAt + Now) / 2;
+        }
+    }
+
+    /// <summary>Returns true if the node is responsive, and its latest response, if any, was not slow.</summary>
+    public bool IsPrompt(int node)
+    {
+        lock (_gate)
+        {
+            return IsResponsive(node) && _records[node] is { AnsweredAt: null } or { PromptlyAnsweredSentAt: not null };
+        }
+    }
+
+    /// <summary>
+    /// Records an attempt that the client has left early. The node is not avoided as failed, because every node may be
+    /// slow. The wait counts as a follow-up instead, so the node is silent once another answers promptly.
+    /// </summary>
+    public void MarkAbandoned(int node, TimeSpan sentAt)
+    {
+        lock (_gate)
+        {
+            _records[node].WaitingSince ??= sentAt;
+            _records[node].FollowUpSentAt ??= Now;
+        }
+    }
+
     /// <summary>Records the start of an attempt. Returns the time to pass back with the attempt's outcome.</summary>
     public TimeSpan MarkSent(int node)
     {
@@ -278,8 +312,12 @@ internal sealed class NodeRotation(
         /// <summary>The start of the attempt that ended last, if it was answered within the silence limit.</summary>
         public TimeSpan? PromptlyAnsweredSentAt { get; private set; }
 
+        /// <summary>The time of the latest response, even if it was an error.</summary>
+        public TimeSpan? AnsweredAt { get; private set; }
+
         public void EndWait(TimeSpan sentAt, TimeSpan now, bool isAnswered)
         {
+            AnsweredAt = isAnswered ? now : AnsweredAt;
             (WaitingSince, FollowUpSentAt) = (null, null);
             PromptlyAnsweredSentAt = isAnswered && now - sentAt < SilenceLimit ? sentAt : null;
         }

@@ -19,6 +19,9 @@ internal readonly record struct RetriedCall<T>(string Name, Func<Uri, Cancellati
     /// <summary>Returns the error that made a result's outcome unknown, or null if the outcome is known.</summary>
     public Func<T, DynamoKvException?>? FindUnknownCause { get; init; }
 
+    /// <summary>Set only for a single get, which may leave a frozen node before its attempt times out.</summary>
+    public ReadProgress? Read { get; init; }
+
     /// <summary>The number of operations, if the request is a batch.</summary>
     public int? BatchSize { get; init; }
 }

@@ -42,7 +42,7 @@ internal sealed class RetryRunner : IDisposable
                 attempts.MarkSent();
                 try
                 {
-                    var result = await AttemptAsync(call, _nodes[attempts.Node], cancellationToken)
+                    var result = await AttemptAsync(call, attempts, cancellationToken)
                         .ConfigureAwait(ISimulationContext.IsActive);
                     var unknownCause = call.FindUnknownCause?.Invoke(result);
                     attempts.RecordResult(unknownCause);
@@ -95,6 +95,9 @@ internal sealed class RetryRunner : IDisposable
         }
     }
 
+    // CancelAsync would run the callbacks on the thread pool, outside a simulation.
+    private static void Cancel(object? source) => ((CancellationTokenSource)source!).Cancel();
+
     // A failed fetch says nothing about the node's health.
     private void StartFetch(int node, CancellationToken cancellationToken) => _ = CompleteInBackgroundAsync(
         _transport.FetchTableAsync(_nodes[node], cancellationToken),
@@ -112,19 +115,33 @@ internal sealed class RetryRunner : IDisposable
         hasPassed => _nodes.EndProbe(node, hasPassed),
         cancellationToken);
 
-    private async Task<T> AttemptAsync<T>(RetriedCall<T> call, Uri node, CancellationToken cancellationToken)
+    private async Task<T> AttemptAsync<T>(
+        RetriedCall<T> call, RequestAttempts attempts, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(_options.AttemptTimeout, _options.TimeProvider);
-        using var link = cancellationToken.UnsafeRegister(
-            static source => ((CancellationTokenSource)source!).Cancel(), timeout);
+        var (node, limit) = (_nodes[attempts.Node], _options.AttemptTimeout);
+        using var timeout = new CancellationTokenSource(limit, _options.TimeProvider);
+        using var link = cancellationToken.UnsafeRegister(Cancel, timeout);
         try
         {
-            return await call.SendAsync(node, timeout.Token).ConfigureAwait(ISimulationContext.IsActive);
+            call.Read?.HasResponseStarted = false;
+            var sending = call.SendAsync(node, timeout.Token);
+            if (call.Read is { } read && attempts.GetReadPatience(read.QuorumTimeout, limit) is { } patience)
+            {
+                await ((Task)sending).WaitAsync(patience, _options.TimeProvider, CancellationToken.None)
+                    .ConfigureAwait(ISimulationContext.AwaitOptions | ConfigureAwaitOptions.SuppressThrowing);
+                if (!sending.IsCompleted && !read.HasResponseStarted && attempts.TryAbandonRead())
+                {
+                    limit = patience;
+                    Cancel(timeout);
+                }
+            }
+
+            return await sending.ConfigureAwait(ISimulationContext.IsActive);
         }
         catch (OperationCanceledException canceled)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var seconds = _options.AttemptTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+            var seconds = limit.TotalSeconds.ToString(CultureInfo.InvariantCulture);
             var reason = timeout.IsCancellationRequested
                 ? $"{node} did not respond within {seconds} s."
                 : $"The HttpClient timed out or was disposed before {node} responded.";

@@ -1,4 +1,5 @@
 using System.Buffers;
+using DynamoKv.Client.Retries;
 
 namespace DynamoKv.Client.Transport;
 
@@ -16,6 +17,8 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
     private int _length;
 
     public Uri Node => node;
+
+    public ReadProgress? Progress { get; init; }
 
     public int? Status => (int?)_response?.StatusCode;
 
@@ -52,6 +55,7 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
         {
             _response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
+            Progress?.HasResponseStarted = true;
             var stream = await _response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
 
             // Either header suffices, so that a value is not parsed as a JSON response if a proxy hides the other.

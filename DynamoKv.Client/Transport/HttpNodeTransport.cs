@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using DynamoKv.Client.Retries;
 using DynamoKv.Client.Routing;
 
 namespace DynamoKv.Client.Transport;
@@ -13,16 +14,21 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
     public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
 
     public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
-        SendAsync(node, NodeRequests.CreateTableFetch, RoutingResponses.ToMap, cancellationToken);
+        SendAsync(node, NodeRequests.CreateTableFetch, RoutingResponses.ToMap, progress: null, cancellationToken);
 
     public Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken) =>
         NodeProbe.SendAsync(this, node, cancellationToken);
 
     public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
+        GetAsync(node, key, options, progress: null, cancellationToken);
+
+    public Task<GetResult> GetAsync(
+        Uri node, string key, GetOptions? options, ReadProgress? progress, CancellationToken cancellationToken) =>
         SendAsync(
             node,
             root => NodeRequests.CreateGet(root, key, options),
             exchange => NodeResults.ToRead(ReportOffer(exchange), key),
+            progress,
             cancellationToken);
 
     public Task<WriteResponse> WriteAsync(
@@ -31,17 +37,23 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
             node,
             root => NodeRequests.CreateWrite(root, context, value, options),
             exchange => NodeResults.ToWrite(ReportOffer(exchange), context.Key, isDelete: value is null),
+            progress: null,
             cancellationToken);
 
     public Task<ListedKeys> ListKeysAsync(
         Uri node, string? prefix, string? cursor, CancellationToken cancellationToken) => SendAsync(
-            node, root => NodeRequests.CreateListing(root, prefix, cursor), NodeResults.ToListing, cancellationToken);
+            node,
+            root => NodeRequests.CreateListing(root, prefix, cursor),
+            NodeResults.ToListing,
+            progress: null,
+            cancellationToken);
 
     public Task<IReadOnlyList<BatchResult>> BatchAsync(
         Uri node, IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken) => SendAsync(
             node,
             root => NodeRequests.CreateBatch(root, operations),
             exchange => NodeResults.ToBatch(exchange, operations),
+            progress: null,
             cancellationToken);
 
     // A server error without an offer can come from a proxy, or from a node that is starting or stopping.
@@ -60,11 +72,12 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
         Uri node,
         Func<string, HttpRequestMessage> createRequest,
         Func<HttpExchange, T> toResult,
+        ReadProgress? progress,
         CancellationToken cancellationToken)
     {
         using var request = createRequest(_apiRoots.GetValue(node, NodeRequests.GetApiRoot));
         NodeRequests.AddHeader(request, "Authorization", _authorization, "access token");
-        using var exchange = new HttpExchange(node, _time);
+        using var exchange = new HttpExchange(node, _time) { Progress = progress };
         await exchange.RunAsync(http, request, cancellationToken).ConfigureAwait(false);
         return toResult(exchange);
     }

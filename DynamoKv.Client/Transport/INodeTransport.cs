@@ -1,3 +1,4 @@
+using DynamoKv.Client.Retries;
 using DynamoKv.Client.Routing;
 
 namespace DynamoKv.Client.Transport;
@@ -19,6 +20,11 @@ internal interface INodeTransport
     Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken);
 
     Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken);
+
+    /// <summary>Gets a key, and reports the start of the response if the transport delivers it in parts.</summary>
+    Task<GetResult> GetAsync(
+        Uri node, string key, GetOptions? options, ReadProgress progress, CancellationToken cancellationToken) =>
+        GetAsync(node, key, options, cancellationToken);
 
     /// <summary>Puts the value, or deletes the key if the value is null.</summary>
     Task<WriteResponse> WriteAsync(

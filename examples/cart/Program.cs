@@ -1,13 +1,12 @@
 // A shopping cart service. docs/build/writing-an-application.md explains it and shows how to run it.
 using CartService;
 using DynamoKv.Client;
-using DynamoKv.Client.Mergeable;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDynamoKvClient(options => builder.Configuration.Bind("DynamoKv", options));
 builder.Services.AddScoped<Carts>().AddProblemDetails();
 
-await using var app = builder.Build();
+var app = builder.Build();
 app.UseExceptionHandler(new ExceptionHandlerOptions
 {
     StatusCodeSelector = error => error switch
@@ -26,10 +25,7 @@ app.MapDelete("/carts/{user}/{item}", async (string user, string item, Carts car
 app.MapDelete("/carts/{user}", async (string user, Carts carts, CancellationToken aborted) =>
     Respond(await carts.ClearAsync(user, aborted)));
 
-var client = app.Services.GetRequiredService<IDynamoKvClient>();
-await app.StartAsync();
-await app.WaitForShutdownAsync();
-return (await client.FlushAsync()).Outcome == WriteOutcome.Applied ? 0 : 1;
+app.Run();
 
 // A change with an unknown outcome stays pending, and the client writes it later.
 static IResult Respond(WriteResponse response) =>

@@ -99,6 +99,7 @@ internal sealed class KeySynchronizer<TState>(
             Write = timeToLive > TimeSpan.Zero ? new WriteOptions { TimeToLive = timeToLive } : null,
             KeepTimeToLive = timeToLive is null,
             OnRead = read => write.Read = read,
+            HandleCache = MergeableCache.Of(client),
         };
         try
         {

@@ -114,17 +114,19 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
         }
     }
 
+    public CachedKey[] GetPending()
+    {
+        lock (Gate)
+        {
+            return [.. _pending];
+        }
+    }
+
     /// <summary>Writes the pending changes of every key. Returns the first unknown outcome, if there is one.</summary>
     public async Task<WriteResponse> FlushAsync(CancellationToken cancellationToken)
     {
-        CachedKey[] entries;
-        lock (Gate)
-        {
-            entries = [.. _pending];
-        }
-
         WriteResponse? unknown = null;
-        foreach (var entry in entries)
+        foreach (var entry in GetPending())
         {
             var response = await TryFlushAsync(entry, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
             unknown ??= response.Outcome == WriteOutcome.Applied ? null : response;
@@ -165,8 +167,8 @@ internal sealed class MergeableCache(long maxBytes, TimeProvider time)
         for (var delay = MinFlushDelay; ; delay = 2 * delay < MaxFlushDelay ? 2 * delay : MaxFlushDelay)
         {
             // The caller holds the lock, so this method must yield even if the delay is already over.
-            await Task.Delay(delay, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding
-                | (ISimulationContext.IsActive ? ConfigureAwaitOptions.ContinueOnCapturedContext : default));
+            await Task.Delay(delay, time)
+                .ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ISimulationContext.AwaitOptions);
             var failure = TakeNextToFlush(isContinuing: false) is { } first
                 ? await FlushUntilFailureAsync(first).ConfigureAwait(ISimulationContext.IsActive)
                 : null;

@@ -25,6 +25,9 @@ internal sealed record FakeReply
 
     public TimeSpan Delay { get; init; }
 
+    /// <summary>True if the headers of a get's response arrive without the delay.</summary>
+    public bool StartsAtOnce { get; init; }
+
     public DynamoKvError? Error { get; init; }
 
     public int? Status { get; init; }

@@ -91,7 +91,7 @@ public sealed class RetryTimingTests
     public void A_read_that_times_out_is_retried()
     {
         using var harness = new RetryHarness("ab");
-        harness.Script(FakeReply.Hang);
+        harness.Script(FakeReply.Hang with { StartsAtOnce = true });
         harness.Get();
 
         Assert.Equal([0, 10_000], harness.AttemptMilliseconds);

@@ -1,4 +1,5 @@
 using DynamoKv.Client;
+using DynamoKv.Client.Retries;
 using DynamoKv.Client.Routing;
 using DynamoKv.Client.Transport;
 
@@ -71,6 +72,14 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
 
     public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
         RespondAsync(node, options, _ => WithOffer(node, Read(key)), cancellationToken);
+
+    public Task<GetResult> GetAsync(
+        Uri node, string key, GetOptions? options, ReadProgress progress, CancellationToken cancellationToken)
+    {
+        var get = GetAsync(node, key, options, cancellationToken);
+        progress.HasResponseStarted = Attempts[^1].Reply.StartsAtOnce;
+        return get;
+    }
 
     public Task<WriteResponse> WriteAsync(
         Uri node, KeyContext context, BinaryData? value, WriteOptions? options, CancellationToken cancellationToken) =>

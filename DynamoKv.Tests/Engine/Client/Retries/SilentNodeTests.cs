@@ -99,7 +99,7 @@ public sealed class SilentNodeTests
     public void Slow_requests_do_not_keep_later_requests_from_their_nodes(string kind, int slowCount, int gapMs)
     {
         using var harness = new RetryHarness("abc");
-        harness.Script([.. Enumerable.Repeat(After(8), slowCount)]);
+        harness.Script([.. Enumerable.Repeat(After(8) with { StartsAtOnce = true }, slowCount)]);
         harness.Transport.Fallback = _ => Quick;
         var client = harness.Client;
 

@@ -12,6 +12,13 @@ internal sealed class DotNetRequest(RequestAttempts attempts, DotNetAddressList 
         return addresses.Nodes[attempts.Node];
     }
 
+    /// <summary>Returns when to call <see cref="TryAbandonRead"/>, or null if only the timeout applies.</summary>
+    public TimeSpan? GetReadPatience(ClientRequest request, TimeSpan attemptTimeout) =>
+        request is ClientRequest.Get ? attempts.GetReadPatience(request.Options.Timeout, attemptTimeout) : null;
+
+    /// <summary>Returns true if the current attempt must time out now.</summary>
+    public bool TryAbandonRead() => attempts.TryAbandonRead();
+
     /// <summary>Tells the client that the node has responded to the current attempt.</summary>
     public void RecordResponse() => addresses.RecordResponse(attempts.Node);
 

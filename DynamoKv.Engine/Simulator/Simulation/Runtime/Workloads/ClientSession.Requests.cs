@@ -35,6 +35,10 @@ internal sealed partial class ClientSession
         if (clients.Options.Retry is { } retry)
         {
             ScheduleEvent(TimeoutEvent, retry.Timeout);
+            if (_dotNetRequest?.GetReadPatience(request, retry.Timeout) is { } patience)
+            {
+                ScheduleEvent(OverdueReadEvent, patience);
+            }
         }
 
         clients.Submit(this, _currentOperation!, attempt, _inFlightRequest);

@@ -15,6 +15,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
     private const int ConnectionBrokenEvent = 2;
     private const int RejectedEvent = 3;
     private const int RetryEvent = 4;
+    private const int OverdueReadEvent = 5;
 
     private readonly Queue<LogicalOperation> _queue = new();
     private readonly Dictionary<Key, CausalContext> _lastReadContexts = [];
@@ -123,7 +124,8 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
         {
             Retry(_pendingRetry!);
         }
-        else if (due.Number == _attemptId && _inFlightRequest is not null)
+        else if (due.Number == _attemptId && _inFlightRequest is not null
+            && (due.Node != OverdueReadEvent || _dotNetRequest!.TryAbandonRead()))
         {
             AbandonAttempt(due.Node);
         }
@@ -220,7 +222,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
 
     private static ClientLoss GetLossReason(int eventKind) => eventKind switch
     {
-        TimeoutEvent => ClientLoss.WaitedTooLong,
+        TimeoutEvent or OverdueReadEvent => ClientLoss.WaitedTooLong,
         ConnectionBrokenEvent => ClientLoss.ConnectionBroken,
         _ => ClientLoss.NotTaken,
     };

@@ -76,6 +76,29 @@ public sealed class DotNetClientRulesTests
         Assert.Equal(isRetried, Run("max: 3, instances: 10, budget: 0", fault).Any(record => record.Attempt > 1));
 
     [Fact]
+    public void A_read_leaves_a_frozen_node_after_two_seconds()
+    {
+        var records = RunWithDefaults("", "50/s", 1, $"faults: [ {{ id: out, at: 1s, {Frozen} }} ]");
+
+        var retried = records.GroupBy(record => record.Intent).Where(one => one.Count() > 1).ToList();
+        Assert.NotEmpty(retried);
+        Assert.All(retried, one => Assert.Equal(TimeSpan.FromSeconds(2), one.Last().Invoked - one.First().Invoked));
+    }
+
+    [Theory]
+    [InlineData("60/s", 1)]
+    [InlineData("120/s", 10)]
+    public void An_overloaded_cluster_gets_no_early_retries(string rate, int instances)
+    {
+        var records = RunWithDefaults(", service: { time: 40ms }", rate, instances, "");
+
+        var early = records.GroupBy(record => record.Intent).Sum(one => one.Zip(one.Skip(1))
+            .Count(pair => pair.Second.Invoked - pair.First.Invoked == TimeSpan.FromSeconds(2)));
+        Assert.Contains(records, record => record.Outcome != ClientOutcome.Done);
+        Assert.Equal(0, early);
+    }
+
+    [Fact]
     public void A_budget_is_its_exact_percentage_of_the_50_retries_of_the_client() => Assert.All(
         Enumerable.Range(0, 101),
         percent => Assert.Equal(
@@ -154,6 +177,21 @@ public sealed class DotNetClientRulesTests
         var file = ScenarioReader.Require($"dynamokv: 1\nname: clients\nworkload: {{ clients: 2{retry} }}\n");
 
         Assert.Contains(sentence, ScenarioAssumptions.Describe(file).ToArray());
+    }
+
+    private static List<ClientRecord> RunWithDefaults(string cluster, string rate, int instances, string faults)
+    {
+        var file = ScenarioReader.Require($$"""
+            dynamokv: 2
+            name: reads
+            until: 20s
+            cluster: { nodes: 3{{cluster}} }
+            workload: { clients: auto, rate: { open: {{rate}} }, mix: { get: 1 }, keys: { count: 1000 },
+              retry: { instances: {{instances}} } }
+            {{faults}}
+            """);
+        using var run = RunClientScenario(file.ToScenario(), 20_000);
+        return [.. run.ClientRecords];
     }
 
     private static List<ClientRecord> Run(string retry, string fault, string workload = "")
