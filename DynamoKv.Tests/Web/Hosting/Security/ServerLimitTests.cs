@@ -20,6 +20,7 @@ public sealed class ServerLimitTests(SharedServer server)
     [Theory]
     [InlineData(15, 400, "'value' must be a string")]
     [InlineData(16, 400, "not valid JSON")]
+    [Limit("JSON nesting depth")]
     public async Task Rejects_JSON_nested_deeper_than_16_levels(int arrays, int status, string expected)
     {
         var body = "{\"value\":" + new string('[', arrays) + new string(']', arrays) + "}";
