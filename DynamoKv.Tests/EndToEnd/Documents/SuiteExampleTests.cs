@@ -5,7 +5,9 @@ namespace DynamoKv.Tests.Documents;
 /// <summary>Runs the pytest and node:test suites in examples/testing under 'dynamokv test'.</summary>
 public sealed class SuiteExampleTests : IDisposable
 {
-    private static readonly string Likes = Repository.GetPath("examples/testing/likes.test.mjs");
+    private const string RelativeLikes = "examples/testing/likes.test.mjs";
+
+    private static readonly string Likes = Repository.GetPath(RelativeLikes);
 
     private readonly TemporaryFolder _folder = new();
 
@@ -88,6 +90,22 @@ public sealed class SuiteExampleTests : IDisposable
             $"dynamokv test --runs 10 -- {Requires.Program("node")} --test '{Likes}'", expectedCode: 0);
 
         Assert.Contains("No failure found in 10 runs", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_node_suite_runs_in_every_order_as_the_readme_shows()
+    {
+        Requires.Program("node");
+        var readme = await File.ReadAllTextAsync(
+            Repository.GetPath("README.md"), TestContext.Current.CancellationToken);
+        var step = Assert.Single(
+            TranscriptStep.ExtractFromMarkdown(readme),
+            step => step.Command.Contains(RelativeLikes, StringComparison.Ordinal));
+
+        var output = await RunAsync(
+            step.Command.Replace(RelativeLikes, $"'{Likes}'", StringComparison.Ordinal), expectedCode: 0);
+
+        Assert.True(step.Matches(output), output);
     }
 
     [Fact]
