@@ -20,7 +20,6 @@ internal static class HuntBenchmark
         dynamokv: 2
         name: hunt-benchmark
         until: 5s
-        cluster: { profile: plain, slow_nodes_queue: true }
         workload: { clients: 4, rate: { open: 20/s }, keys: { count: 5 } }
         assert: [ { id: a1, kind: no_lost_acked_writes } ]
         """;
