@@ -17,7 +17,11 @@ internal sealed class MissingRunRecovery(DisplayedRun run, PageTaskRunner tasks,
     /// <param name="show">Displays the reopened run, given its name.</param>
     public async Task ReopenAsync(Action<string> show)
     {
-        var archived = ArchivedRun!;
+        if (IsReopening || ArchivedRun is not { } archived)
+        {
+            return; // The button stays enabled, because a disabled button would lose the focus.
+        }
+
         IsReopening = true;
         try
         {

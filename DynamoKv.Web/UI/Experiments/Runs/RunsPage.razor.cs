@@ -2,6 +2,7 @@ using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
+using DynamoKv.Web.UI.Shared.Interop;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Experiments.Runs;
@@ -12,9 +13,10 @@ public sealed partial class RunsPage
     private const string StoredHeadingId = "stored-title";
 
     private readonly List<string> _selectedRuns = [];
+    private readonly Dictionary<string, ElementReference> _headings = [];
     private IReadOnlyList<RunGroup> _tables = [];
     private IReadOnlyList<RunGroup> _lessons = [];
-    private string? _runPendingDeletion;
+    private string? _groupToFocus; // Set when an action removes the focused button.
     private string? _busyMessage;
     private string? _errorMessage;
     private string? _recordingError;
@@ -56,6 +58,9 @@ public sealed partial class RunsPage
 
     private string? ChangeDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin);
 
+    /// <summary>Marks the buttons while a run opens. A disabled button would lose the focus.</summary>
+    private string? BusyAttribute => _busyMessage is null ? null : "true";
+
     private string SelectionSummary => _selectedRuns.Count switch
     {
         0 => RunsText.ChooseTwo,
@@ -74,6 +79,13 @@ public sealed partial class RunsPage
         {
             _shouldFocusComparison = false;
             await comparison.FocusAsync();
+        }
+
+        if (_groupToFocus is { } id)
+        {
+            _groupToFocus = null;
+            var heading = _headings[_tables.Concat(_lessons).Any(group => group.Id == id) ? id : StoredHeadingId];
+            await SafeJsInterop.TryInvokeAsync(() => heading.FocusAsync(preventScroll: true));
         }
     }
 
@@ -150,6 +162,18 @@ public sealed partial class RunsPage
 
     private void ShowRows(RunGroup group, int count) => RunAndCaptureError(() => group.Show(count));
 
+    private void ShowMore(RunGroup group)
+    {
+        ShowRows(group, group.Rows.Count + RunGroup.PageSize);
+        _groupToFocus = group.Rows.Count < group.Count ? null : group.Id;
+    }
+
+    private void Cancel()
+    {
+        _cancellation?.Cancel();
+        _groupToFocus = StoredHeadingId;
+    }
+
     private void ToggleSelection(string name)
     {
         if (!_selectedRuns.Remove(name))
@@ -183,9 +207,9 @@ public sealed partial class RunsPage
         return await Task.Run(() => Runs.Open(() => Registry.Open(id, new ReplayMonitor(progress => _ = InvokeAsync(() => ShowProgress(progress)), cancellation))));
     }
 
-    private void DeleteRun(RunListItem row) => RunAndCaptureError(() =>
+    private void DeleteRun(RunListItem row, RunGroup group) => RunAndCaptureError(() =>
     {
-        _runPendingDeletion = null;
+        _groupToFocus = group.Id;
         var stored = row.ArchiveId;
         if (Registry.Find(row.Name) is { } session)
         {
@@ -203,6 +227,11 @@ public sealed partial class RunsPage
 
     private async Task RunWithProgressAsync(string busyMessage, Func<Task> work)
     {
+        if (_busyMessage is not null)
+        {
+            return;
+        }
+
         using var cancellation = new CancellationTokenSource();
         (_errorMessage, _busyMessage, _progress, _cancellation) = (null, busyMessage, 0, cancellation);
         try

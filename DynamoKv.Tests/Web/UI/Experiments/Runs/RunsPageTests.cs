@@ -212,7 +212,7 @@ public sealed class RunsPageTests : ComponentTestBase
     }
 
     [Fact]
-    public void Deleting_a_run_requires_confirmation()
+    public void Deleting_a_run_requires_confirmation_and_keeps_the_focus_on_the_page()
     {
         var id = CreateStoredRun(seed: 7);
         var page = BunitContext.Render<RunsPage>();
@@ -220,9 +220,11 @@ public sealed class RunsPageTests : ComponentTestBase
 
         FindControl(page, RunArchiveService.FormatRunName(id), "Delete").Click();
         Assert.NotNull(_archiveHarness.Runs.StoredRuns!.Find(id));
-        FindRow(page, RunArchiveService.FormatRunName(id)).QuerySelectorAll("button").Single(button => button.TextContent.Trim() == RunsText.DeleteYes).Click();
+        BunitContext.JSInterop.VerifyFocusAsyncInvoke();
+        FindRow(page, RunArchiveService.FormatRunName(id)).QuerySelectorAll("button").Single(button => button.TextContent.Trim() == ControlText.DeleteYes).Click();
 
         Assert.Null(_archiveHarness.Runs.StoredRuns.Find(id));
+        BunitContext.JSInterop.VerifyFocusAsyncInvoke(calledTimes: 2);
         Assert.Contains(RunsText.None, page.Markup, StringComparison.Ordinal);
     }
 
