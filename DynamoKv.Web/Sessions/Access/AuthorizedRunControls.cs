@@ -13,6 +13,8 @@ internal sealed class AuthorizedRunControls(IRunControls controls, IVisitorAcces
 
     public IReadOnlyList<string> ScenarioLines => controls.ScenarioLines;
 
+    public Instant? FirstActionTime => controls.FirstActionTime;
+
     public Key? FindRequestedKey(Instant until) => controls.FindRequestedKey(until);
 
     public IDisposable KeepAwake() => controls.KeepAwake();

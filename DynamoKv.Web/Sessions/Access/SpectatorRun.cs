@@ -36,6 +36,8 @@ internal sealed class SpectatorRunControls(IRunControls controls) : IRunControls
 
     public IReadOnlyList<string> ScenarioLines => controls.ScenarioLines;
 
+    public Instant? FirstActionTime => controls.FirstActionTime;
+
     public Key? FindRequestedKey(Instant until) => controls.FindRequestedKey(until);
 
     public IDisposable KeepAwake() => new RunLease(() => { });

@@ -13,6 +13,9 @@ public interface IRunControls
     /// <summary>The recorded changes as scenario lines, such as "- { at: 12.300000s, crash: { node: C } }".</summary>
     IReadOnlyList<string> ScenarioLines { get; }
 
+    /// <summary>The time of the first change in <see cref="ScenarioLines"/>, or null if there is none.</summary>
+    Instant? FirstActionTime { get; }
+
     /// <summary>
     /// Returns the key of the last request that a user or API client sent up to a time, or null if there is none.
     /// Includes the requests that a fork or a restored run has replayed.

@@ -39,6 +39,9 @@ internal sealed class SimulationControls(
         return [.. _scenarioLines];
     });
 
+    public Instant? FirstActionTime =>
+        state.ReadUnderLock(() => _run.Interventions.FirstOrDefault(done => !done.IsPlanned)?.At);
+
     public Key? FindRequestedKey(Instant until) => state.ReadUnderLock(() =>
     {
         // A restored run replays its users' actions as planned actions, after the default run's opening script.

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
@@ -16,6 +17,7 @@ using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Ring.Actions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Web.UI.Lab;
 
@@ -38,6 +40,7 @@ public sealed partial class LabPage : IAsyncDisposable
     private RequestPanel? _requestPanel;
     private NodeMenuTools _nodeMenuTools = null!;
     private string? _startedDemo;
+    private bool _wasRunMissing;
 
     [Parameter] public string Run { get; set; } = string.Empty;
 
@@ -128,11 +131,13 @@ public sealed partial class LabPage : IAsyncDisposable
         _predictions = new ClassPredictionRunner(
             run, playback, _views, tasks, Subjects, Registry, Runs, NavigateToClassRun);
         _presenter = new(run, _views, () => Class is null ? null : Memberships.FindTaughtClass(Classrooms));
-        _demos = new DemoPlayer(Workspace, _views, Scenarios) { PrepareClass = _presenter.PrepareDemo };
+        var normalSpeed = Services.GetService<SimulationOptions>()?.Speed ?? SimulationOptions.DefaultSpeed;
+        _demos = new DemoPlayer(Workspace, _views, Scenarios, normalSpeed) { PrepareClass = _presenter.PrepareDemo };
         _nodeMenuTools = Workspace.CreateNodeMenuTools(
             (node, isPut) => _requestPanel?.SendThroughAsync(node, isPut) ?? Task.CompletedTask);
 
         run.Refreshed += _demos.Update;
+        run.Replaced += _demos.Attach;
         run.Replaced += _checker.Reset;
         Workspace.Forker.OnForkCreated = fork => BuildForkUrl(fork.Name);
         keyboard.Bind(ShortcutAction.CopyLink, _ => CopyLinkAsync());
@@ -181,6 +186,15 @@ public sealed partial class LabPage : IAsyncDisposable
         }
 
         StartLinkedDemo();
+        await RestoreFocusAsync();
+    }
+
+    /// <summary>A run that replaces the notice about a missing run removes the button that had the focus.</summary>
+    private Task RestoreFocusAsync()
+    {
+        var hasReplacedNotice = _wasRunMissing && Workspace.Run.IsOpen;
+        _wasRunMissing = !Workspace.Run.IsOpen && Run != HomeRunSelector.OwnRunAlias;
+        return hasReplacedNotice ? Workspace.Focus.FocusWhenRenderedAsync(PlayButtonId) : Task.CompletedTask;
     }
 
     private void StartLinkedDemo()

@@ -118,6 +118,7 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await LabPageDriver.WaitUntilReadyAsync(page);
         await HomePageDriver.ExpectEventAsync(page, 40);
         await Expect(page).ToHaveURLAsync(new Regex($"/lab/{run.Name}\\?e=40&v=log$"));
+        await Expect(page.Locator("#lab-play")).ToBeFocusedAsync();
         watched.AssertNoErrors();
     }
 

@@ -1,5 +1,6 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Player.Demos;
 using DynamoKv.Web.UI.Views.Labels;
 using Key = DynamoKv.Engine.Primitives.Key;
@@ -75,7 +76,7 @@ public sealed class DemoTests : LabTestBase
         Assert.DoesNotContain("bytes", Assert.Single(Read(".view-now")), StringComparison.Ordinal);
 
         var found = DemoCatalog.Find("anti-entropy")!.Story[^2];
-        await Page.InvokeAsync(() => Workspace.Playback.Seek(Run.EventAt(Instant.After(found.At))));
+        await Page.InvokeAsync(() => Workspace.Playback.Seek(Run.EventAt(found.ShownAt)));
         Page.WaitForAssertion(() => Assert.Contains("C: milk", Read(".merkle-end text")));
     }
 
@@ -111,6 +112,56 @@ public sealed class DemoTests : LabTestBase
         Assert.True(Workspace.Run.State.IsPlaying);
     }
 
+    [Slow]
+    [Fact]
+    public async Task Selecting_a_step_shows_what_its_caption_describes()
+    {
+        await PlayAsync("read-repair");
+
+        Page.Interact(page => page.FindAll(".story-step")[2].Click());
+        Assert.Equal(["milk (old)"], Read(".read-value.is-old"));
+        Assert.Equal(["A eggs", "B milk", "D eggs"], ReadReplicas());
+
+        Page.Interact(page => page.FindAll(".story-step")[0].Click());
+        Assert.Equal(["A milk", "B milk", "D milk"], ReadReplicas());
+    }
+
+    [Fact]
+    public void Each_step_shows_a_moment_before_the_next_caption() => Assert.All(
+        DemoCatalog.All.SelectMany(demo => demo.Story.Zip(demo.Story.Skip(1))),
+        pair => Assert.True(pair.First.Start <= pair.First.ShownAt && pair.First.ShownAt < pair.Second.Start));
+
+    [Theory]
+    [InlineData(1.5, false, 2, nameof(LabDemoText.Playing))]
+    [InlineData(3.5, false, 4, nameof(LabDemoText.Complete))]
+    [InlineData(1.5, true, 2, nameof(LabDemoText.TakenOver))]
+    public void A_page_that_did_not_start_a_demo_shows_its_captions(double seconds, bool acts, int steps, string status)
+    {
+        var run = Harness.Runs.Create(BuiltInScenarios.Default.Find("demo-read-repair")!.ParseResult.File!, null);
+        run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(seconds)), TestContext.Current.CancellationToken);
+        if (acts)
+        {
+            run.Controls.Apply(new PauseAction(new NodeId("E")));
+            run.Controls.AdvanceTo(Instant.After(TimeSpan.FromSeconds(5)), TestContext.Current.CancellationToken);
+        }
+
+        Open($"/lab/{run.Name}?v=flow");
+
+        Assert.Equal(steps, Read(".story-step").Length);
+        Assert.Equal(LabDemoText.ResourceManager.GetString(status, null), Assert.Single(Read(".is-demo > p")));
+    }
+
+    [Fact]
+    public void A_demo_with_other_settings_has_no_captions()
+    {
+        var file = BuiltInScenarios.Default.Find("demo-read-repair")!.ParseResult.File!;
+        var run = Harness.Runs.Create(file with { Faults = [] }, null);
+
+        Open($"/lab/{run.Name}?v=flow");
+
+        Assert.Empty(Read(".is-demo"));
+    }
+
     private static string Format(SiblingSet versions) => string.Join(
         " | ",
         versions.Siblings.Select(one => ClientResponseFormatter.FormatValue(one).Trim('“', '”', '"')).Order());
@@ -131,7 +182,7 @@ public sealed class DemoTests : LabTestBase
         await Page.InvokeAsync(() => Workspace.Keyboard.OnKeyAsync("End"));
         Page.WaitForElement(".is-demo.is-complete");
         Assert.Equal(demo.Story.Length, Read(".story-step").Length);
-        Assert.EndsWith(demo.Story[^1].Text, Read(".story-step[aria-current]")[0], StringComparison.Ordinal);
+        Assert.EndsWith(demo.Story[^1].Line.Text, Read(".story-step[aria-current]")[0], StringComparison.Ordinal);
         Assert.False(Workspace.Run.State.IsPlaying);
         Assert.True(Workspace.Run.State.IsAtHead);
     }

@@ -8,37 +8,46 @@ using DynamoKv.Web.UI.Views.Catalog;
 namespace DynamoKv.Web.UI.Lab.Demos;
 
 /// <summary>Plays a demo slowly in a new run, until its last caption or until the user changes the run.</summary>
-internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, BuiltInScenarios scenarios)
+/// <param name="normalSpeed">The speed at which the run continues after the demo.</param>
+internal sealed class DemoPlayer(
+    RunWorkspace workspace, ViewArrangement views, BuiltInScenarios scenarios, double normalSpeed)
 {
-    private LabDemo? _demo;
-    private string? _runName;
-    private double _normalSpeed;
+    private DemoRun? _displayed;
     private OperationId? _followed;
-    private Instant? _stoppedAt;
-    private long? _lastFrame;
+    private bool _isInControl;
 
     /// <summary>The captions that the displayed run has reached, or null if that run is not a demo.</summary>
-    public PageStory? Story => !IsDisplayed ? null
-        : new([.. _demo!.Story.Where(line => Instant.After(line.At) <= (_stoppedAt ?? Run.Viewer.End.Time))]);
+    public PageStory? Story => _displayed is { } run
+        ? new([.. run.Demo.Story.Where(step => step.Start <= Reached).Select(step => step.Line)])
+        : null;
 
     /// <summary>Tells the user whether the demo is still in control.</summary>
-    public string Status => _stoppedAt is null ? LabDemoText.Playing
-        : IsComplete ? LabDemoText.Complete
+    public string Status => IsComplete ? LabDemoText.Complete
+        : _displayed?.TakenOverAt is null ? LabDemoText.Playing
         : LabDemoText.TakenOver;
 
     /// <summary>The time whose caption is highlighted. The last frame gets the last caption.</summary>
-    public Instant Now => Run.State.Cursor == _lastFrame ? _demo!.End : Run.State.Now;
+    public Instant Now =>
+        IsComplete && !Run.State.IsPlaying && Run.State.Cursor >= Run.Session.EventAt(_displayed!.Demo.End)
+            ? _displayed.Demo.End
+            : Run.State.Now;
 
-    public string? Title => IsDisplayed ? GetTitle(_demo!) : null;
+    public string? Title => _displayed is { } run ? GetTitle(run.Demo) : null;
 
-    public bool IsComplete => _stoppedAt >= _demo?.End;
+    public bool IsComplete => _displayed is { } run && !_isInControl && Reached >= run.Demo.End;
 
     /// <summary>Prepares the class that will follow a demo, and returns its code, or null if there is none.</summary>
     public Func<string?>? PrepareClass { get; init; }
 
     private DisplayedRun Run => workspace.Run;
 
-    private bool IsDisplayed => Run.IsOpen && Run.Session.Name == _runName;
+    /// <summary>The time up to which the run has followed the demo's script.</summary>
+    private Instant Reached => _displayed?.TakenOverAt is { } time && time < Run.Viewer.End.Time
+        ? time
+        : Run.Viewer.End.Time;
+
+    private OperationId? LatestRequest =>
+        Run.State.Snapshot.Operations.FindLast(one => one.Key == _displayed?.Demo.Key)?.Id;
 
     public string GetTitle(LabDemo demo) => scenarios.Find(demo.ScenarioId)?.Title ?? demo.Id;
 
@@ -53,27 +62,42 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
 
         var classCode = PrepareClass?.Invoke();
         var session = workspace.Forker.CreateRun(file);
-        (_demo, _runName, _followed, _stoppedAt, _lastFrame) = (demo, session.Name, null, null, null);
-        _normalSpeed = session.Current.Playback.Speed;
         session.Controls!.SetSpeed(demo.Speed);
         var address = new LabUrl(session.Name, null, null, [demo.View], new() { Key = demo.Key });
         workspace.Url.NavigateTo((address with { ClassroomCode = classCode }).Format(), replacesUrl);
     });
 
+    /// <summary>Continues the demo of the displayed run, if it has one. Call whenever the run is replaced.</summary>
+    public void Attach()
+    {
+        _displayed = Run.IsOpen ? DemoRun.Recognize(Run.Session, scenarios) : null;
+        _isInControl = _displayed is { TakenOverAt: null } run && Reached < run.Demo.End;
+        _followed = _isInControl ? LatestRequest : null; // The page takes its first selection from the address.
+    }
+
+    /// <summary>Shows the outcome of the step that starts at a time, with its request.</summary>
+    public void ShowStep(Instant start)
+    {
+        if (_displayed?.Demo.Story.FirstOrDefault(one => one.Start == start) is { } step)
+        {
+            workspace.Playback.Seek(Run.Session.EventAt(step.ShownAt));
+            views.Select(Run.Selection with { Operation = LatestRequest, Message = null });
+        }
+    }
+
     /// <summary>Shows each request as it starts, and pauses at the end. Call whenever the cursor has moved.</summary>
     public void Update()
     {
-        if (!IsDisplayed || _stoppedAt is not null || _demo is not { } demo || !Run.State.IsFollowing)
+        if (!_isInControl || _displayed is not { Demo: var demo } run || !Run.State.IsFollowing)
         {
             return;
         }
 
-        var hasUserActed = Run.Session.Controls!.ScenarioLines.Count > 0;
-        var request = Run.State.Snapshot.Operations.FindLast(one => one.Key == demo.Key)?.Id;
-        if (!hasUserActed && request != _followed)
+        var hasUserActed = run.TakenOverAt is not null;
+        if (!hasUserActed && LatestRequest != _followed)
         {
-            _followed = request; // Set first, because selecting calls this method again.
-            views.Select(Run.Selection with { Operation = request });
+            _followed = LatestRequest; // Set first, because selecting calls this method again.
+            views.Select(Run.Selection with { Operation = _followed });
         }
         else if (hasUserActed || Run.State.Now >= demo.End)
         {
@@ -83,17 +107,15 @@ internal sealed class DemoPlayer(RunWorkspace workspace, ViewArrangement views, 
 
     private void Stop(LabDemo demo, bool hasUserActed)
     {
-        _stoppedAt = Run.State.Now;
+        _isInControl = false;
         if (!hasUserActed)
         {
             workspace.Playback.TogglePlayback();
-            _lastFrame = Run.State.Cursor;
-            workspace.Playback.Seek(Run.State.Cursor);
         }
 
-        if (Run.State.Speed == demo.Speed)
+        if (Run.State.Speed == demo.Speed && workspace.Playback.CanSetSpeed)
         {
-            workspace.Playback.SetSpeed(_normalSpeed);
+            workspace.Playback.SetSpeed(normalSpeed);
         }
     }
 }

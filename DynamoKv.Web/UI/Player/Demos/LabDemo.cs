@@ -1,4 +1,3 @@
-using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Player.Demos;
@@ -6,7 +5,7 @@ namespace DynamoKv.Web.UI.Player.Demos;
 /// <summary>A bundled scenario that the Lab plays with captions. It pauses at its last caption.</summary>
 /// <param name="Id">The name in the <c>demo</c> query parameter.</param>
 /// <param name="Steps">A few words that tell what happens.</param>
-internal sealed record LabDemo(string Id, string Steps, ViewKind View, ImmutableArray<StoryLine> Story)
+internal sealed record LabDemo(string Id, string Steps, ViewKind View, ImmutableArray<DemoStep> Story)
 {
     /// <summary>The key that the pictures follow.</summary>
     public Key Key { get; init; } = Key.Of("cart:home");
@@ -16,5 +15,5 @@ internal sealed record LabDemo(string Id, string Steps, ViewKind View, Immutable
 
     public string ScenarioId => "demo-" + Id;
 
-    public Instant End => Instant.After(Story[^1].At);
+    public Instant End => Story[^1].Start;
 }
