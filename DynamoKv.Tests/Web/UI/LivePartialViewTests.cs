@@ -31,7 +31,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
         // Each of the two replicas holds two siblings.
         page.WaitForAssertion(() => Assert.Equal(4, page.FindAll(".state-grid .is-chosen ~ td .value-chip").Count));
         page.OpenDrawer(LabControlText.TabViews);
-        Assert.Contains(TextTemplate.Format(VersionsText.ReconcileUse, "v"), page.Find(".reconcile").TextContent, StringComparison.Ordinal);
+        Assert.Matches(@"Use v\d “milk, ham”", page.Find(".reconcile").TextContent);
     }
 
     [Fact]

@@ -14,6 +14,7 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
     private readonly ConcurrentDictionary<Key, (CausalContext Context, long Since)> _contexts = store;
     private readonly ConcurrentDictionary<Key, (ValueAttributes Attributes, string Values, long Since)> _lastReads =
         [];
+    private readonly ConcurrentDictionary<Key, ClientResponse> _latestResponses = [];
 
     public CausalContextCache()
         : this([])
@@ -35,6 +36,7 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
 
     public void RecordResponse(Key key, ClientResponse response)
     {
+        _latestResponses[key] = response;
         if (response.GetContext() is { } context && (!KeepsOnlyReads || response is ClientResponse.Read))
         {
             _contexts[key] = (context, CurrentEvent);
@@ -56,11 +58,20 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
     {
         _contexts.TryRemove(key, out _);
         _lastReads.TryRemove(key, out _);
+        _latestResponses.TryRemove(key, out _);
     }
+
+    /// <summary>
+    /// Returns true unless the user has since sent another request for the key, or forgotten its context. A form must
+    /// not show an older response, because its advice relies on a context that the next put would not send.
+    /// </summary>
+    internal bool IsLatest(Key key, ClientResponse response) =>
+        ReferenceEquals(_latestResponses.GetValueOrDefault(key), response);
 
     /// <summary>Records that a request was sent, whether or not it will get a response.</summary>
     internal void RecordRequest(Key key)
     {
+        _latestResponses.TryRemove(key, out _);
         if (KeepsOnlyReads)
         {
             _contexts.TryRemove(key, out _);

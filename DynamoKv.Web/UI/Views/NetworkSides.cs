@@ -83,10 +83,7 @@ internal sealed class NetworkSides
     /// <summary>Groups the nodes of a snapshot. A node that has left the cluster is on no side.</summary>
     public static NetworkSides Create(ClusterSnapshot snapshot, Placement placement) => new(
         snapshot.Faults.Values.SelectMany(fault => fault.Barriers),
-        snapshot.Nodes.Keys.Where(node => !HasDeparted(node, placement)));
-
-    public static bool HasDeparted(NodeId node, Placement placement) =>
-        placement.Former.Contains(node) && !placement.HasMember(node);
+        snapshot.Nodes.Keys.Where(node => !DepartedNodes.Contains(node, placement)));
 
     /// <summary>Returns null for a node that is not one of the grouped nodes.</summary>
     public NetworkSide? GetSide(NodeId node) => _sideOfNode.GetValueOrDefault(node);

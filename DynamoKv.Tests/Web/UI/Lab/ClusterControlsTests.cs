@@ -262,7 +262,7 @@ public sealed class ClusterControlsTests : LabTestBase
 
         await UseNodeMenuAsync("Get through C");
         Page.WaitForAssertion(() => Assert.Matches(
-            @"replaces: 2 siblings: \(1\) via [AC]; \(2\) via [AC]$", Assert.Single(Read(".next-put"))));
+            "replaces: 2 siblings: “via [AC]”; “via [AC]”$", Assert.Single(Read(".next-put"))));
         await UseNodeMenuAsync("Put through C");
         Page.WaitForAssertion(() => Assert.Empty(Page.FindAll(".next-put")));
         await UseNodeMenuAsync("Get through C");

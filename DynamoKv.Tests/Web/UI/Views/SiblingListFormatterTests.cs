@@ -9,13 +9,13 @@ public sealed class SiblingListFormatterTests
     [Fact]
     public void Lists_every_sibling_and_shows_a_tombstone_as_deleted() =>
         Assert.Equal(
-            "4 siblings: (1) rice; (2) milk; (3) apples; (4) deleted",
+            "4 siblings: “rice”; “milk”; “apples”; deleted",
             SiblingListFormatter.Format(CreateSiblings("rice", "milk", "apples", null)));
 
     [Fact]
     public void Truncates_a_long_sibling_list_and_shows_the_remaining_count() =>
         Assert.Equal(
-            "8 siblings: (1) a; (2) b; (3) c; (4) d; (5) e; 3 more",
+            "8 siblings: “a”; “b”; “c”; “d”; “e”; 3 more",
             SiblingListFormatter.Format(CreateSiblings("a", "b", "c", "d", "e", "f", "g", "h")));
 
     [Fact]

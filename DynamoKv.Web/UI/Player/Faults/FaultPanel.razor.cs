@@ -22,6 +22,7 @@ public sealed partial class FaultPanel
     private static readonly TimeSpan[] DurationOptions = [TimeSpan.FromSeconds(15), DefaultDuration, TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(10)];
 
     private readonly HashSet<NodeId> _partitionSide = [];
+    private NodeView[] _nodes = [];
     private int _networkDelayMilliseconds = 100;
     private NodeId? _selectedNode;
     private NodeId? _lastPageSelection;
@@ -31,6 +32,10 @@ public sealed partial class FaultPanel
 
     [Parameter, EditorRequired]
     public ClusterSnapshot Snapshot { get; set; } = null!;
+
+    /// <summary>The run, which tells which nodes have departed. If null, every node is offered.</summary>
+    [Parameter]
+    public IClusterLog? Session { get; set; }
 
     /// <summary>The node selected on the page, or null. The panel follows this selection.</summary>
     [Parameter]
@@ -64,20 +69,20 @@ public sealed partial class FaultPanel
     [CascadingParameter]
     public LessonActionGate? Gate { get; set; }
 
-    private NodeView? Node => _selectedNode is { } id && Snapshot.Nodes.TryGetValue(id, out var node) ? node : null;
+    private NodeView? Node => Array.Find(_nodes, node => node.Id == _selectedNode);
 
     /// <summary>The nodes that are down or paused, each with the action that restarts or resumes it.</summary>
     private (NodeId Node, NodeActionOption Again)[] StoppedNodes =>
-        [.. Snapshot.Nodes.Values.Select(node => (node.Id, FaultActionFactory.GetRecoveryAction(node))).Where(stopped => stopped.Item2 is not null).Select(stopped => (stopped.Id, stopped.Item2!))];
+        [.. _nodes.Select(node => (node.Id, FaultActionFactory.GetRecoveryAction(node))).Where(stopped => stopped.Item2 is not null).Select(stopped => (stopped.Id, stopped.Item2!))];
 
     private string? SlowDiskDisabledReason => GetDisabledReason(Gate?.GetDenialReason(ActKind.Slow));
 
     private string SlowDiskTooltip => TextTemplate.Format(FaultText.DiskHint, Node?.Id);
 
-    private (NodeId Node, int Index)[] PartitionCandidates => [.. Snapshot.Nodes.Keys.Select((node, index) => (node, index))];
+    private (NodeId Node, int Index)[] PartitionCandidates => [.. _nodes.Select((node, index) => (node.Id, index))];
 
     private string? PartitionDisabledReason =>
-        GetDisabledReason(Gate?.GetDenialReason(ActKind.Partition) ?? (_partitionSide.Count == 0 || _partitionSide.Count == Snapshot.Nodes.Count ? FaultText.PartitionNone : null));
+        GetDisabledReason(Gate?.GetDenialReason(ActKind.Partition) ?? (_partitionSide.Count == 0 || _partitionSide.Count == _nodes.Length ? FaultText.PartitionNone : null));
 
     private string? SlowNetworkDisabledReason => GetDisabledReason(Gate?.GetDenialReason(ActKind.Slow) ?? (_networkDelayMilliseconds == 0 ? FaultText.NetworkNone : null));
 
@@ -91,7 +96,8 @@ public sealed partial class FaultPanel
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
-        _partitionSide.RemoveWhere(node => !Snapshot.Nodes.ContainsKey(node));
+        _nodes = DepartedNodes.ListRemaining(Session, Snapshot);
+        _partitionSide.IntersectWith(_nodes.Select(node => node.Id));
         if (_lastPageSelection != Selected)
         {
             (_lastPageSelection, _selectedNode) = (Selected, Selected);

@@ -41,7 +41,7 @@ public sealed partial class RequestPanel
     [Parameter, EditorRequired]
     public Quorum Quorum { get; set; } = null!;
 
-    /// <summary>The run whose write numbers the clocks show, or null for raw counters.</summary>
+    /// <summary>The displayed run. Without it, clocks show raw counters and every node is offered.</summary>
     [Parameter]
     public IClusterSession? Session { get; set; }
 
@@ -104,6 +104,8 @@ public sealed partial class RequestPanel
     [Parameter]
     public EventCallback<Key> OnKeySelected { get; set; }
 
+    private NodeView[] EntryNodes => DepartedNodes.ListRemaining(Session, Snapshot);
+
     private IEnumerable<Key> SuggestedKeys => Snapshot.Nodes.Values.SelectMany(node => node.Rows.Keys).Distinct().Order().Take(50);
 
     private CausalContext? KnownContext => Key.TryCreate(_keyText, out var key, out _) ? ContextCache.Get(key) : null;
@@ -164,6 +166,12 @@ public sealed partial class RequestPanel
             (_lastContexts, _response, _errorMessage) = (ContextCache, null, null); // The page shows another run.
         }
 
+        DropOutdatedResponse();
+        if (_entryNodeName.Length > 0 && !EntryNodes.Any(node => node.Id.Value == _entryNodeName))
+        {
+            _entryNodeName = string.Empty;
+        }
+
         if (SelectedKey is { } key && key != _lastSelectedKey)
         {
             var isFirst = _lastSelectedKey is null; // The page's initial selection must not overwrite the user's input.
@@ -180,6 +188,9 @@ public sealed partial class RequestPanel
             (_response, _errorMessage) = (null, null);
         }
     }
+
+    private void DropOutdatedResponse() =>
+        _response = _response is not null && ContextCache.IsLatest(_requestedKey, _response) ? _response : null;
 
     private Task SelectTypedKeyAsync() => Key.TryCreate(_keyText, out var key, out _) && key != SelectedKey ? OnKeySelected.InvokeAsync(key) : Task.CompletedTask;
 
@@ -218,7 +229,8 @@ public sealed partial class RequestPanel
         new ClientRequest.Delete(default, key, new RequestOptions(Read: GetQuorumOverride(_readQuorum, Quorum.R), Write: GetQuorumOverride(_writeQuorum, Quorum.W)), ContextCache.Get(key)));
 
     // Omit a default R or W if the cluster has fewer than N nodes, so the default is capped at the cluster size.
-    private int? GetQuorumOverride(int count, int defaultCount) => count == defaultCount && Snapshot.Nodes.Count < Quorum.N ? null : count;
+    private int? GetQuorumOverride(int count, int defaultCount) =>
+        count == defaultCount && EntryNodes.Length < Quorum.N ? null : count;
 
     private async Task SendRequestAsync(Func<Key, ClientRequest> createRequest, NodeId? entryNode = null)
     {
@@ -269,6 +281,7 @@ public sealed partial class RequestPanel
         if (Key.TryCreate(_keyText, out var key, out _))
         {
             ContextCache.Remove(key);
+            DropOutdatedResponse();
         }
     }
 }

@@ -45,7 +45,7 @@ public static class FaultActionFactory
     {
         return node.Condition switch
         {
-            NodeCondition.Down => new(TextTemplate.Format(FaultText.StartOne, node.Id), FaultText.Restart, new RestartAction(node.Id), null),
+            NodeCondition.Down => new(TextTemplate.Format(FaultText.RestartOne, node.Id), FaultText.Restart, new RestartAction(node.Id), null),
             NodeCondition.Paused => new(TextTemplate.Format(FaultText.ResumeOne, node.Id), FaultText.Resume, new ResumeAction(node.Id), null),
             _ => null,
         };

@@ -44,6 +44,11 @@ public sealed partial class NodeToolbar
             (_currentNodeId, _linkTarget, _keyText, _response, _errorMessage) = (Context.Selection.Node, null, null, null, null);
         }
 
+        if (_response is not null && Context.Contexts?.IsLatest(_requestedKey, _response) == false)
+        {
+            _response = null;
+        }
+
         if (_currentKey != Context.Selection.Key)
         {
             (_currentKey, _keyText) = (Context.Selection.Key, null);
@@ -54,9 +59,12 @@ public sealed partial class NodeToolbar
         }
     }
 
-    private NodeId? GetLinkTarget(NodeView node) => _linkTarget is { } chosen && chosen != node.Id && Context.Snapshot.Nodes.ContainsKey(chosen)
+    private IEnumerable<NodeId> ListPeers(NodeView node) => DepartedNodes
+        .ListRemaining(Context.Session, Context.Snapshot).Select(peer => peer.Id).Where(peer => peer != node.Id);
+
+    private NodeId? GetLinkTarget(NodeView node) => _linkTarget is { } chosen && ListPeers(node).Contains(chosen)
         ? chosen
-        : Context.Snapshot.Nodes.Keys.Where(other => other != node.Id).Select(other => (NodeId?)other).FirstOrDefault();
+        : ListPeers(node).Select(other => (NodeId?)other).FirstOrDefault();
 
     private void SelectLinkTarget(ChangeEventArgs change) => _linkTarget = NodeId.TryParse(change.Value as string, out var other) ? other : null;
 
@@ -68,7 +76,8 @@ public sealed partial class NodeToolbar
 
     private string? GetRequestDisabledReason(NodeView node) =>
         node.Condition == NodeCondition.Down ? TextTemplate.Format(FaultText.IsDown, node.Id)
-        : KeyFieldText.Length == 0 ? NodeToolText.NoKey : null;
+        : NodeToolbarActions.DescribeDeparture(node, Context)
+            ?? (KeyFieldText.Length == 0 ? NodeToolText.NoKey : null);
 
     private string? GetWriteDisabledReason(NodeView node) => Context.WritesDisabledReason ?? Gate?.GetDenialReason(ActKind.Put) ?? GetRequestDisabledReason(node);
 

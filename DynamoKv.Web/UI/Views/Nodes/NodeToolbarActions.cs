@@ -8,8 +8,12 @@ public static class NodeToolbarActions
     public static TimeSpan LinkDelay { get; } = TimeSpan.FromMilliseconds(100);
 
     public static ImmutableArray<NodeActionOption> ForNode(NodeView node, ViewContext context) =>
-        [.. ForNode(node, context.Snapshot).Select(option =>
-            option with { DisabledReason = GetRestriction(option.Action, context) ?? option.DisabledReason })];
+        [.. ForNode(node, context.Snapshot).Select(option => option with
+        {
+            DisabledReason = GetRestriction(option.Action, context)
+                ?? (option.Action is PartitionAction ? DescribeDeparture(node, context) : null)
+                ?? option.DisabledReason,
+        })];
 
     /// <summary>Returns the actions without regard to the user's permissions.</summary>
     public static ImmutableArray<NodeActionOption> ForNode(NodeView node, ClusterSnapshot snapshot) =>
@@ -35,7 +39,8 @@ public static class NodeToolbarActions
     public static ImmutableArray<NodeActionOption> ForLink(NodeView node, NodeId? other, ViewContext context)
     {
         var target = other ?? node.Id;
-        var reason = context.FaultsDisabledReason ?? (other is null ? NodeToolText.NoOtherNodes : null);
+        var reason = context.FaultsDisabledReason ?? DescribeDeparture(node, context)
+            ?? (other is null ? NodeToolText.NoOtherNodes : null);
         var cut = context.Snapshot.IsCut(node.Id, target) ? TextTemplate.Format(NodeToolText.IsCut, target, node.Id) : null;
         return
         [
@@ -46,6 +51,12 @@ public static class NodeToolbarActions
                 new LinkAction(FaultActionFactory.CreateUniqueName(context.Snapshot, "link"), node.Id, target, Latency.Constant(LinkDelay), 0, 0), reason),
         ];
     }
+
+    /// <summary>Returns why a departed node takes no requests or network faults, or null for any other node.</summary>
+    internal static string? DescribeDeparture(NodeView node, ViewContext context) =>
+        DepartedNodes.Contains(node.Id, context.Session.PlacementAt(context.Cursor))
+            ? TextTemplate.Format(FaultText.HasDeparted, node.Id)
+            : null;
 
     private static bool IsIsolated(NodeId node, ClusterSnapshot snapshot) =>
         snapshot.Nodes.Keys.Where(other => other != node).All(other => snapshot.IsCut(node, other) && snapshot.IsCut(other, node));

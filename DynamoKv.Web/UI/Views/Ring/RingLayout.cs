@@ -74,7 +74,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     internal StageSubject? Subject { get; private init; }
 
     /// <summary>The nodes of the snapshot that the picture leaves out.</summary>
-    internal ImmutableArray<NodeId> OmittedNodes { get; private init; } = [];
+    internal ImmutableArray<NodeMark> OmittedNodes { get; private init; } = [];
 
     /// <summary>The copy between two nodes that is drawn in place of a request, or null.</summary>
     internal ReplicaCopy? Copy { get; init; }
@@ -163,11 +163,11 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         })],
     };
 
-    /// <summary>Returns a layout without the nodes that have left the ring, except for the named ones.</summary>
-    internal RingLayout WithoutDepartedNodes(StageSubject subject)
+    /// <summary>Returns a layout without the nodes that have left the ring, except for the relevant ones.</summary>
+    internal RingLayout WithoutDepartedNodes(Func<NodeMark, bool> isRelevant)
     {
-        var omitted = Nodes.Where(node => node.HasDeparted && !subject.Nodes.Contains(node.View.Id)).ToArray();
-        return this with { Nodes = Nodes.RemoveRange(omitted), OmittedNodes = [.. omitted.Select(node => node.View.Id)] };
+        ImmutableArray<NodeMark> omitted = [.. Nodes.Where(node => node.HasDeparted && !isRelevant(node))];
+        return this with { Nodes = Nodes.RemoveRange(omitted), OmittedNodes = omitted };
     }
 
     /// <summary>Returns true if the ring has so few tokens that each is labeled with its node.</summary>
@@ -182,7 +182,8 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         Walk = [],
     };
 
-    public NodeStyle GetStyle(NodeId node) => Nodes.FirstOrDefault(mark => mark.View.Id == node)?.Style
+    public NodeStyle GetStyle(NodeId node) =>
+        Nodes.Concat(OmittedNodes).FirstOrDefault(mark => mark.View.Id == node)?.Style
         ?? PendingMembers.FirstOrDefault(member => member.Id == node).Style;
 
     /// <summary>Creates the layout of a snapshot.</summary>
@@ -257,7 +258,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         var facts = RingDisplayData.GetOrCreate(placement.Current);
         var next = placement.Next is { } planned ? RingDisplayData.GetOrCreate(planned) : null;
         var hasBarriers = snapshot.Faults.Values.Any(fault => !fault.Barriers.IsEmpty);
-        bool HasDeparted(NodeId node) => NetworkSides.HasDeparted(node, placement);
+        bool HasDeparted(NodeId node) => DepartedNodes.Contains(node, placement);
         return [.. snapshot.Nodes.Values.Select(view => new NodeMark(
             view,
             NodeStyle.ForNode(view),

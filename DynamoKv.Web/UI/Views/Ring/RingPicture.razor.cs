@@ -88,7 +88,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
 
     private string? Hint => IsReadOnly ? null
         : CanPartition ? NodeToolText.PictureHintWithPartition
-        : Scene.Nodes.Any(node => GetOptions(node.View).Length > 0) ? NodeToolText.PictureHint
+        : Scene.Nodes.Any(node => GetOptions(node).Length > 0) ? NodeToolText.PictureHint
         : null;
 
     /// <inheritdoc/>
@@ -108,7 +108,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
         }
 
         (_frameBuilder.Focus, _frameBuilder.LostMessages) = (Subject, Scene.Requests.LostMessages);
-        _frameBuilder.OmittedNodes = Scene.OmittedNodes;
+        _frameBuilder.OmittedNodes = [.. Scene.OmittedNodes.Select(node => node.View.Id)];
         if (_frameBuilder.BuildFrame(viewer) is { } frame)
         {
             await motion.PushAsync(frame);
@@ -121,7 +121,8 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     {
         var (width, height) = _frame.Size;
         var partition = RingActions.SplitAlong(
-            new Point(fromX * width, fromY * height), new Point(toX * width, toY * height), _frame, State.Snapshot);
+            new Point(fromX * width, fromY * height), new Point(toX * width, toY * height), Scene, _frame,
+            State.Snapshot);
         return partition is not null && IsAllowed(partition) ? OnAction.InvokeAsync(partition) : Task.CompletedTask;
     }
 
@@ -175,13 +176,12 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
         : KeySelected.InvokeAsync(target.IsFromKeyboard ? target.Key!.Value
             : OverlappingKeyMarkers.GetNextSelection(Scene, target.Key!.Value));
 
-    private NodeActionOption[] GetOptions(NodeView node) =>
-        [.. RingActions.ForNode(node, State.Snapshot).Where(option => IsAllowed(option.Action))];
+    private NodeActionOption[] GetOptions(NodeMark node) => [.. RingActions.ForNode(node.View, State.Snapshot)
+        .Where(option => IsAllowed(option.Action) && !(node.HasDeparted && option.Action is PartitionAction))];
 
     private Task OpenMenuAsync(NodeId node)
     {
-        var hasActions = CanPartition
-            || (State.Snapshot.Nodes.TryGetValue(node, out var view) && GetOptions(view).Length > 0);
+        var hasActions = CanPartition || Scene.Nodes.Any(mark => mark.View.Id == node && GetOptions(mark).Length > 0);
         // A new menu requests the focus itself, because an earlier render can complete before the menu exists.
         _shouldFocusMenu = _menuNode == node;
         _menuNode = hasActions ? node : null;

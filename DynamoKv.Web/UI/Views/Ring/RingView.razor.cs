@@ -103,15 +103,21 @@ public sealed partial class RingView : IAnimatedView
             Placement, Context.Snapshot, Context.Key, options.Quorum.N, options.VersionMode);
         scene = scene with { Transfers = [.. transfers.Links], Requests = requests, Copy = ShownCopy };
         scene = IsStaged ? scene with { Moves = KeyMoves.None } : scene;
+        scene = scene.WithoutDepartedNodes(IsWorthShowing);
         scene = Context.Stage is { } stage ? AdaptToStage(scene, stage) : scene with { ShowsOneClient = true };
         return Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey }
             ? scene.HideReplicasOf(hiddenKey)
             : scene;
     }
 
+    /// <summary>A departed node keeps its card while a step names it, or while it has not handed off the key.</summary>
+    private bool IsWorthShowing(NodeMark departed) => Context.Stage?.Subject is { } subject
+        ? subject.Nodes.Contains(departed.View.Id)
+        : !departed.ValueLabels.IsEmpty;
+
     private RingLayout AdaptToStage(RingLayout scene, StageOptions stage)
     {
-        scene = stage.Subject is { } named ? scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named) : scene;
+        scene = stage.Subject is { } named ? scene.Highlight(named, Context.Snapshot) : scene;
         scene = stage.ShowsTokens ? scene : scene.WithoutRing();
         scene = stage.ShowsReplicas ? scene : scene.WithoutReplicas();
         return stage.IsSlide ? scene.ForSlide(stage.ClientNames.Values) : scene;

@@ -37,7 +37,7 @@ public sealed partial class StateView
     /// <summary>The grid's columns. If the cluster is too large, nodes that store the displayed keys are kept.</summary>
     private IReadOnlyList<NodeView> GridNodes =>
     [
-        .. Context.Snapshot.Nodes.Values
+        .. Context.Snapshot.Nodes.Values.Where(IsWorthShowing)
             .OrderBy(node => !_keys.Any(key => key.Replicas.Contains(node.Id) || key.ValuesByNode.ContainsKey(node.Id)))
             .Take(StateGrid.MaxNodes).OrderBy(node => node.Id),
     ];
@@ -74,12 +74,20 @@ public sealed partial class StateView
         _keys = KeyReplicaComparison.SelectKeys(
             Context.Snapshot, _previousNodes, session.PlacementAt(Context.Cursor), Context.Options, SelectedKey,
             MaxKeys);
-        _clusterSummary = ClusterStateSummary.Build(Context.Snapshot, _keys);
+        _clusterSummary = ClusterStateSummary.Build(
+            Context.Snapshot with { Nodes = nodes.RemoveRange(nodes.Keys.Where(HasDeparted)) }, _keys);
         if (_selectedNode is not null)
         {
             BuildNodeDetails(_selectedNode, earlier);
         }
     }
+
+    // A lesson may be about the node that leaves.
+    private bool HasDeparted(NodeId node) =>
+        !Context.IsOnStage && DepartedNodes.Contains(node, Context.Session.PlacementAt(Context.Cursor));
+
+    private bool IsWorthShowing(NodeView node) =>
+        !HasDeparted(node.Id) || node.Id == _selectedNode?.Id || _keys.Any(key => node.Rows.ContainsKey(key.Key));
 
     private void BuildNodeDetails(NodeView view, long earlier)
     {

@@ -132,7 +132,7 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
     private IEnumerable<NodeId> FindFormerMembers(ImmutableArray<NodeId> side)
     {
         var newest = context.Session.PlacementAt(snapshot.EventNumber);
-        return snapshot.Nodes.Keys.Except(side).Where(node => NetworkSides.HasDeparted(node, newest)
+        return snapshot.Nodes.Keys.Except(side).Where(node => DepartedNodes.Contains(node, newest)
             && side.Any(peer => !snapshot.IsCut(peer, node) && GetStatus(peer)?.Placement?.HasMember(node) == true));
     }
 

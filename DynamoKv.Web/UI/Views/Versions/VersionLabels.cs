@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Views.Labels;
+using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Web.UI.Views.Versions;
 
@@ -8,7 +9,7 @@ public static class VersionLabels
 {
     /// <summary>Returns a name such as "v3", or a name based on the dot if the write is not in the event log.</summary>
     public static string FormatName(WrittenVersion version) => version.Ordinal > 0
-        ? TextTemplate.Format(VersionsText.Name, version.Ordinal)
+        ? SiblingNames.Format(version.Ordinal)
         : TextTemplate.Format(VersionsText.NameOfUnknown, version.Dot.Actor.Node, version.Dot.Counter);
 
     public static string FormatName(VersionGraph graph, Dot dot) =>

@@ -72,7 +72,7 @@ public sealed class FaultPanelTests : ComponentTestBase
         Assert.Equal(["Not running: B", "Not running: E"], panel.FindAll(".still-list span").Select(still => still.TextContent));
 
         FindButton(panel, "Resume B").Click();
-        FindButton(panel, "Start E").Click();
+        FindButton(panel, "Restart E").Click();
 
         Assert.Equal([new ResumeAction(new NodeId("B")), new RestartAction(new NodeId("E"))], _actions);
     }

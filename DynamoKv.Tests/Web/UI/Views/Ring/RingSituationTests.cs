@@ -29,7 +29,7 @@ public sealed class RingSituationTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_node_that_was_stopped_after_it_left_does_not_look_crashed()
+    public void A_node_that_was_stopped_after_it_left_has_no_card_and_does_not_look_crashed()
     {
         var cluster = StartCluster(5);
         cluster.Apply(new LeaveAction(new NodeId("E")));
@@ -38,7 +38,8 @@ public sealed class RingSituationTests : ComponentTestBase
 
         var ring = RenderView<RingView>(cluster, "cart");
 
-        Assert.Equal("departed", ring.Find(".node.is-departed .node-role").TextContent);
+        Assert.Equal(4, ring.FindAll(".node").Count);
+        Assert.Empty(ring.FindAll(".node.is-departed"));
         Assert.Empty(ring.FindAll(".node .is-dashed, .node .is-absent"));
         Assert.DoesNotContain("down", ring.Summary(), StringComparison.Ordinal);
     }

@@ -31,12 +31,15 @@ public static class RingActions
     }
 
     /// <summary>Returns the partition along a line, or null if all nodes are on the same side of the line.</summary>
-    public static PartitionAction? SplitAlong(Point from, Point to, RingFrame frame, ClusterSnapshot snapshot)
+    public static PartitionAction? SplitAlong(
+        Point from, Point to, RingLayout scene, RingFrame frame, ClusterSnapshot snapshot)
     {
-        var side = snapshot.Nodes.Keys.Zip(frame.Nodes, (id, box) => (Id: id, Location: box.Center))
+        var members = scene.Nodes.Zip(frame.Nodes).Where(node => !node.First.HasDeparted)
+            .Select(node => (node.First.View.Id, Location: node.Second.Center)).ToArray();
+        var side = members
             .Where(node => (to.X - from.X) * (node.Location.Y - from.Y) > (to.Y - from.Y) * (node.Location.X - from.X))
             .Select(node => node.Id).ToHashSet();
-        return side.Count == 0 || side.Count == snapshot.Nodes.Count
+        return side.Count == 0 || side.Count == members.Length
             ? null
             : FaultActionFactory.CreatePartition(snapshot, side);
     }
