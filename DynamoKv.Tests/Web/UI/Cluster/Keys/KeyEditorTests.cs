@@ -63,6 +63,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         page.WaitForAssertion(() => Assert.Equal("milk", page.Find("#key-value").GetAttribute("value")));
 
         page.Interact(it => it.Find("[aria-label='Delete note']").Click());
+        Assert.Equal("Delete note?", page.Find(".sure > span").TextContent);
         Submit(page, ".sure button", KeyText.Deleted);
 
         Assert.True(Assert.Single(Stored).IsTombstone);
