@@ -17,6 +17,7 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
     private readonly List<CutPeriod> _cuts = [];
     private readonly MembershipNewsFilter _membershipNews = new();
     private readonly Dictionary<string, string> _faults = [];
+    private readonly Dictionary<NodeId, long> _incarnations = [];
     private long _readThrough = -1;
 
     /// <summary>The latest events, newest first.</summary>
@@ -52,6 +53,56 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
         _cuts.RemoveAll(cut => cut.Until is { } end && head.Now - end > TrafficPlots.Window);
     }
 
+    /// <summary>Records whether a slow link explains a member's ongoing silence, which the log does not say.</summary>
+    public void ClassifySilence(NodeId node, bool isOnSlowLink, Instant now)
+    {
+        if (isOnSlowLink)
+        {
+            ExplainSilence(node, HealthText.StateSlowLink);
+        }
+        else
+        {
+            BeginOutage(new(node, HealthText.StateSilent, now) { IsConfirmed = false });
+        }
+    }
+
+    private void ExplainSilence(NodeId node, string state)
+    {
+        var index = _outages.FindIndex(outage => outage.Node == node && outage is { Until: null, IsConfirmed: false });
+        if (index >= 0)
+        {
+            _outages[index] = _outages[index] with { State = state };
+        }
+    }
+
+    private void RecordSilence(LogEntry entry, WorldEvent.MemberSilent silent)
+    {
+        bool IsOpen(Outage outage) => outage.Node == silent.Node && outage.Until is null;
+        if (!_outages.Exists(IsOpen))
+        {
+            Add(entry, DashboardText.EventSilent, silent.Node);
+        }
+
+        BeginOutage(new(silent.Node, HealthText.StateSilent, entry.At) { IsConfirmed = false });
+        var index = _outages.FindIndex(IsOpen);
+        _outages[index] = _outages[index] with { IsConfirmed = _outages[index].IsConfirmed || silent.CountsAsDown };
+    }
+
+    // If the same process responds again, and its heartbeats never stopped, only its status reports were late.
+    private void RecordResponse(LogEntry entry, WorldEvent.MemberTold told)
+    {
+        if (_cuts is [] && _incarnations.TryGetValue(told.Node, out var before) && before == told.Incarnation)
+        {
+            ExplainSilence(told.Node, DashboardText.StateSlow);
+        }
+
+        _incarnations[told.Node] = told.Incarnation;
+        if (EndOutage(told.Node, entry.At))
+        {
+            Add(entry, DashboardText.EventResponding, told.Node);
+        }
+    }
+
     private void SkipTo(long eventNumber)
     {
         var snapshot = log.SnapshotAt(_readThrough = eventNumber);
@@ -67,7 +118,10 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
             }
             else
             {
-                BeginOutage(new(node.Id, MemberHealth.Of(node, null, true).Words, snapshot.Now, IsStartKnown: false));
+                BeginOutage(new(node.Id, MemberHealth.Of(node, null, true).Words, snapshot.Now, IsStartKnown: false)
+                {
+                    IsConfirmed = node.Condition != NodeCondition.Silent,
+                });
             }
         }
     }
@@ -85,8 +139,8 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
                 BeginOutage(new(paused.Node, HealthText.StatePaused, entry.At));
                 Add(entry, DashboardText.EventPaused, paused.Node);
                 break;
-            case WorldEvent.MemberSilent silent when BeginOutage(new(silent.Node, HealthText.StateSilent, entry.At)):
-                Add(entry, DashboardText.EventSilent, silent.Node);
+            case WorldEvent.MemberSilent silent:
+                RecordSilence(entry, silent);
                 break;
             case WorldEvent.NodeRestarted restarted when EndOutage(restarted.Node, entry.At):
                 Add(entry, DashboardText.EventRestarted, restarted.Node);
@@ -94,11 +148,12 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
             case WorldEvent.NodeResumed resumed when EndOutage(resumed.Node, entry.At):
                 Add(entry, DashboardText.EventResponding, resumed.Node);
                 break;
-            case WorldEvent.MemberTold told when EndOutage(told.Node, entry.At):
-                Add(entry, DashboardText.EventResponding, told.Node);
+            case WorldEvent.MemberTold told:
+                RecordResponse(entry, told);
                 break;
             case WorldEvent.MemberGone gone:
                 EndOutage(gone.Node, entry.At);
+                _incarnations.Remove(gone.Node);
                 break;
             case WorldEvent.MemberFound or WorldEvent.RowsShown: // A real member's trace starts or resumes.
                 _membershipNews.ResumeFrom(log.PlacementAt(entry.Number));
@@ -173,16 +228,15 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
         return _cuts[index];
     }
 
-    private bool BeginOutage(Outage outage)
+    private void BeginOutage(Outage outage)
     {
         if (_outages.Exists(open => open.Node == outage.Node && open.Until is null && open.State == outage.State))
         {
-            return false;
+            return;
         }
 
         EndOutage(outage.Node, outage.From);
         _outages.Add(outage);
-        return true;
     }
 
     private bool EndOutage(NodeId node, Instant at)
@@ -225,7 +279,11 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
 
     /// <summary>A period in which a node did not work. It has no end while it lasts.</summary>
     internal sealed record Outage(
-        NodeId Node, string State, Instant From, bool IsStartKnown = true, Instant? Until = null);
+        NodeId Node, string State, Instant From, bool IsStartKnown = true, Instant? Until = null)
+    {
+        /// <summary>False if only a status request has failed, and the failure detector has not agreed.</summary>
+        public bool IsConfirmed { get; init; } = true;
+    }
 
     /// <summary>A period in which a fault cut network links. It has no end while it lasts.</summary>
     internal sealed record CutPeriod(

@@ -36,6 +36,11 @@ internal sealed class DashboardModel(IReadOnlyCluster session)
     {
         Journal.Update(tick.Head);
         Nodes = DashboardNode.List(session, tick.Head);
+        foreach (var node in Nodes.Where(node => node.View.IsSilent))
+        {
+            Journal.ClassifySilence(node.View.Id, node.Blocker?.Kind == StopBlockerKind.SlowLink, session.Now);
+        }
+
         var keys = AvailabilityAssessor.Assess(session, tick.Head, Nodes);
         Health = HealthSentence.Describe(session, tick.Head, Nodes, keys);
         Traffic = session.Mode == SessionMode.Live ? session.Traffic : _simulatedTraffic.Measure(tick.Playback.Now);

@@ -12,7 +12,7 @@ internal static class HealthSentence
     {
         if (nodes.All(node => node.View.Condition == NodeCondition.Unknown))
         {
-            return (HealthLevel.Neutral, DashboardText.Waiting);
+            return (HealthLevel.Neutral, HealthText.Waiting);
         }
 
         var placement = session.PlacementAt(cluster.EventNumber);
@@ -22,6 +22,7 @@ internal static class HealthSentence
         string[] shortages = [.. NodeHealthSummary.GetResourceWarnings(session, cluster)];
         string[] secrets = [.. SecretWarnings.Describe(session, cluster)];
         string[] nodeWarnings = [.. DescribeWarnings(nodes)];
+        var fewReplicas = placement.Quorum.GetShortageWarning(memberCount);
         var isSettled = cluster.Faults.IsEmpty && nodes.All(node => node.Blocker is null);
 
         // A real member that does not respond to this server may still serve its own clients.
@@ -40,13 +41,13 @@ internal static class HealthSentence
             // A member that is up may still refuse requests, so a shortage rules out any promise.
             shortages is [] || keys.Risk != RequestRisk.None ? DescribeOtherRequests(keys) : null,
             isSettled ? DescribeStop(session, cluster, nodes, shortages is not []) : AdviseAgainstStop(nodes),
-            placement.Quorum.GetShortageWarning(memberCount),
+            fewReplicas,
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
             .. isSettled ? [] : secrets.Concat(nodeWarnings), // A failure or fault comes first.
         ];
+        var hasWarnings = fewReplicas is not null || nodes.Any(node => node.HasWarnings);
         var level = keys.IsLimited ? HealthLevel.Failure
-            : isSettled && (duplicates, shortages, secrets) is ([], [], []) && !nodes.Any(node => node.HasWarnings)
-                ? HealthLevel.Good
+            : isSettled && (duplicates, shortages, secrets) is ([], [], []) && !hasWarnings ? HealthLevel.Good
             : HealthLevel.Warning;
         return (level, string.Join(' ', sentences.OfType<string>()));
     }
