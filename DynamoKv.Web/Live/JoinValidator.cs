@@ -39,21 +39,24 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
             _warnings.Clear();
         }
 
-        return Task.WhenAll(GetJoiningNodes(target, command).Select(join => ProbeAsync(target, join, cancellation)));
+        return command is NodeCommand.ForgetMember { By: { } replacement } removal
+            ? Task.WhenAll([ProbeAsync(target, replacement, removal.Node, cancellation)])
+            : Task.WhenAll(GetJoiningNodes(target, command).Select(
+                join => ProbeAsync(target, join, replaced: null, cancellation)));
     }
 
     private IEnumerable<NodeCommand.StageJoin> GetJoiningNodes(NodeId target, NodeCommand command) =>
         command switch
         {
             NodeCommand.StageJoin join => [join],
-            NodeCommand.ForgetMember { By: { } replacement } => [replacement],
             NodeCommand.ShowPlan or NodeCommand.CommitPlan when GetStatus(target)?.Membership.Plan is { } plan =>
                 plan.Staged.Where(node => node.Phase == MemberPhase.Joining).Select(node =>
                     new NodeCommand.StageJoin(default, node.Id, node.Address, node.Tokens, node.Rack ?? NoRack)),
             _ => [],
         };
 
-    private async Task<Result> ProbeAsync(NodeId target, NodeCommand.StageJoin join, CancellationToken cancellation)
+    private async Task<Result> ProbeAsync(
+        NodeId target, NodeCommand.StageJoin join, NodeId? replaced, CancellationToken cancellation)
     {
         var (node, address) = (join.Node, join.Address);
         if (seeds is null)
@@ -73,6 +76,14 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
         catch (SeedSilentException error) when (error.IsOtherCluster || error.IsTooOld)
         {
             return new Result(error.Message, null);
+        }
+        catch (SeedSilentException error) when (replaced is not null && !IsMemberAt(target, node, address))
+        {
+            // The removal cannot be undone, so a warning would come too late.
+            return new Result(
+                $"Node {node} did not respond, so {replaced} was not replaced. {error.Message} If {node} is not "
+                + "running, start it with --no-join.",
+                null);
         }
         catch (SeedSilentException error) when (join.Rack is null && RequiresRack(target))
         {
@@ -95,7 +106,12 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
             return default; // The node is listening, but it cannot report its status now.
         }
 
-        var actual = response.Said.Self;
+        return CheckReport(join, response);
+    }
+
+    private Result CheckReport(NodeCommand.StageJoin join, MemberReport response)
+    {
+        var (node, address, actual) = (join.Node, join.Address, response.Said.Self);
         if (actual == node && response.Disk is { } disk)
         {
             _disks[node] = disk;
@@ -139,6 +155,10 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
         return $"{node} already belongs to a separate cluster with {contents}, so adding it would merge the two "
             + $"clusters. Stop {node}, then restart it with an empty data folder and --seeds.";
     }
+
+    private bool IsMemberAt(NodeId planner, NodeId node, string address) =>
+        GetStatus(planner)?.Membership.Present
+            .Any(one => one.Record.Id == node && one.Record.Address == address) == true;
 
     private bool RequiresRack(NodeId planner) =>
         MembershipRules.RequiresRack(GetStatus(planner)?.Membership.Members.Select(member => member.Record) ?? []);

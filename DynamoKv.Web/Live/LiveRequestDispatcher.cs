@@ -16,9 +16,11 @@ internal sealed class LiveRequestDispatcher(
 
     public async Task<CommandAnswer> SendCommandAsync(NodeId node, NodeCommand command, CancellationToken cancellation)
     {
-        var checks = await joins.ValidateAsync(node, command, cancellation);
+        // The preview of a removal gets the same checks as the removal.
+        NodeCommand subject = command is NodeCommand.ShowPlan { Removal: { } previewed } ? previewed : command;
+        var checks = await joins.ValidateAsync(node, subject, cancellation);
         var refusal = checks.Select(check => check.RejectionReason).FirstOrDefault(reason => reason is not null);
-        if (refusal is not null && command is not NodeCommand.ShowPlan)
+        if (refusal is not null && subject is not NodeCommand.ShowPlan)
         {
             return new CommandAnswer.Refused(command.Number, refusal);
         }
@@ -27,6 +29,8 @@ internal sealed class LiveRequestDispatcher(
         {
             (NodeCommand.StageJoin, [{ Join: { } join }]) => join,
             (NodeCommand.ForgetMember lost, [{ Join: { } join }]) => lost with { By = join },
+            (NodeCommand.ShowPlan { Removal: { } lost } show, [{ Join: { } join }]) =>
+                show with { Removal = lost with { By = join } },
             _ => command,
         };
         var response = await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));

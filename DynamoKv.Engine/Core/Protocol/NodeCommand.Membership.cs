@@ -8,7 +8,7 @@ public closed partial record NodeCommand
     /// <summary>A membership command. Staged changes are stored only on the node that received them.</summary>
     public closed record OfMembership(long Number) : NodeCommand(Number);
 
-    /// <summary>Adds a join to the plan.</summary>
+    /// <summary>Adds a join to the plan, or a new address for a joining node that does not respond.</summary>
     /// <param name="Address">The node's address, which is empty in a simulation.</param>
     /// <param name="Tokens">The number of tokens, which sets the node's weight.</param>
     /// <param name="Rack">The node's failure domain, or null if unknown.</param>
@@ -26,7 +26,11 @@ public closed partial record NodeCommand
     public sealed record StageQuorum(long Number, Quorum Quorum) : OfMembership(Number);
 
     /// <summary>Returns the staged membership changes and their effect.</summary>
-    public sealed record ShowPlan(long Number) : OfMembership(Number);
+    public sealed record ShowPlan(long Number) : OfMembership(Number)
+    {
+        /// <summary>A removal to validate and preview instead. It is not serialized, so ask the local node.</summary>
+        internal ForgetMember? Removal { get; init; }
+    }
 
     public sealed record CommitPlan(long Number) : OfMembership(Number)
     {

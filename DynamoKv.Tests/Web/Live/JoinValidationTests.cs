@@ -51,6 +51,16 @@ public sealed class JoinValidationTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_replacement_that_does_not_respond_is_refused()
+    {
+        var join = new NodeCommand.StageJoin(default, UnreachableNode, "http://nobody", 8, null);
+
+        var response = await SendAsync(new NodeCommand.ForgetMember(default, N3, join));
+
+        Assert.Matches("n3 was not replaced.*http://nobody", Assert.IsType<CommandAnswer.Refused>(response).Reason);
+    }
+
+    [Fact]
     public async Task With_racks_a_silent_address_is_named_before_the_missing_rack()
     {
         _cluster.StartNode(N4, HashRing.Build([new RingMember(N4, 8, "east")], new RingOptions()));

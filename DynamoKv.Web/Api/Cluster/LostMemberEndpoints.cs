@@ -1,5 +1,4 @@
 using System.Text.Json;
-using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.MembershipChanges;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
@@ -19,7 +18,7 @@ internal static class LostMemberEndpoints
                 + "set \"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" "
                 + "and \"rack\". The removal or replacement is committed immediately, even if another membership "
                 + "change is in progress. A replacement then requires that the change is waiting for a lost member. "
-                + "The request is rejected if the member is still responding.",
+                + "The request is rejected if the member is still responding, or if a real replacement is not.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
                 ("node_id", ApiValueKind.Text), ("confirm", ApiValueKind.Text), ("by", ApiValueKind.Text),
@@ -37,27 +36,18 @@ internal static class LostMemberEndpoints
         }
 
         var planner = MembershipEndpoints.SelectPlanner(call, excluded: lost);
-        var snapshots = MembershipDtoMapper.GetNodeSnapshots(call.Session);
-        var known = snapshots.Find(snapshot => snapshot.Self == planner)?.Membership.Members.FirstOrDefault(member => member.Record.Id == lost);
-        if (snapshots.Find(snapshot => snapshot.Self != lost && HasNewerHeartbeat(snapshot, lost, known)) is { } observer)
+        var command = new NodeCommand.ForgetMember(default, lost, ParseReplacementNode(call, planner, lost, body));
+        if (RemovalGuard.FindProblem(call.Session, planner, command) is { } problem)
         {
-            throw new ApiException(StatusCodes.Status409Conflict,
-                $"Node {observer.Self} is still receiving heartbeats from {lost}. Stop {lost} first, or decommission it "
-                + "with a planned leave.");
+            throw new ApiException(StatusCodes.Status409Conflict, problem);
         }
 
         var before = call.Session.GetNodeStatus(planner);
-        var command = new NodeCommand.ForgetMember(default, lost, ParseReplacementNode(call, planner, lost, body));
         var response = await AdminCommandSender.SendAsync(call, planner, command);
         var message = MembershipEndpoints.JoinLines(
             AdminCommandSender.FormatMessage(response), DescribeEffects(call.Session, before, command));
         return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, message));
     }
-
-    // Only a newer heartbeat proves that the member is alive, because a node that joined later may mistake an old
-    // heartbeat for a recent one.
-    private static bool HasNewerHeartbeat(NodeSnapshot snapshot, NodeId lost, MemberView? known) => snapshot.Membership.Members.Any(
-        member => member.Record.Id == lost && member.Status == PeerStatus.Up && (member.Life, member.Heartbeat).CompareTo((known?.Life ?? 0, known?.Heartbeat ?? 0)) > 0);
 
     private static string DescribeEffects(
         IReadOnlyCluster session, NodeSnapshot? planner, NodeCommand.ForgetMember command)
@@ -81,7 +71,8 @@ internal static class LostMemberEndpoints
     {
         if (body.GetOptionalString("by") is not { } name)
         {
-            return (body.GetOptionalString("address") ?? body.GetOptionalString("rack")) is null ? null
+            var hasTokens = body.TryGetProperty("tokens", out var tokens) && tokens.ValueKind != JsonValueKind.Null;
+            return (body.GetOptionalString("address") ?? body.GetOptionalString("rack")) is null && !hasTokens ? null
                 : throw ApiException.BadRequest("To replace the member, set the field 'by' to the new node's name.");
         }
 
@@ -96,17 +87,8 @@ internal static class LostMemberEndpoints
             HasInheritedRack = rack is null,
         };
 
-        // An existing member is not added again. That is correct only if it is joining, or if the request is a retry.
         if (by != lost && members?.Find(member => member.Id == by) is { Phase: not MemberPhase.Removed } existing)
         {
-            if (existing.Phase == MemberPhase.Leaving
-                || (existing.Phase == MemberPhase.Joined && known is { IsInNextRing: true }))
-            {
-                throw new ApiException(StatusCodes.Status409Conflict,
-                    $"Node {by} is already a member, so it cannot replace {lost}. Specify a new node, or use "
-                    + $"'admin forget' to remove {lost} without a replacement.");
-            }
-
             JoinNodeRequest.RequireSameLayout(existing, join.HasDefaultTokens ? null : join.Tokens, rack);
         }
 

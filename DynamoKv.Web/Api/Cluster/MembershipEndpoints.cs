@@ -28,6 +28,7 @@ internal static class MembershipEndpoints
                 "Plans the addition of a new node to the cluster. The fields \"node_id\" and \"address\" are "
                 + "required, and \"tokens\" and \"rack\" are optional. By default, the new node uses its own "
                 + "settings, or else gets the same number of ring tokens as an existing member. "
+                + "For a joining node that does not respond, the request plans a correction of its address. "
                 + "In a simulation, this request also starts the node." + StagedChangeNote,
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
@@ -85,8 +86,16 @@ internal static class MembershipEndpoints
                 + $"{request.Node}.");
         }
 
-        RejectIfChangeInProgress(call, planner, leaving: null);
-        var join = new NodeCommand.StageJoin(default, request.Node, request.Address, request.Tokens, request.Rack)
+        // A request for a node that is already joining corrects its address.
+        var joining = known?.Phase == MemberPhase.Joining ? known : null;
+        if (joining is null)
+        {
+            RejectIfChangeInProgress(call, planner, leaving: null);
+        }
+
+        var tokens = request.HasDefaultTokens ? joining?.Tokens ?? request.Tokens : request.Tokens;
+        var rack = request.Rack ?? joining?.Rack;
+        var join = new NodeCommand.StageJoin(default, request.Node, request.Address, tokens, rack)
         {
             HasDefaultTokens = request.HasDefaultTokens,
         };

@@ -43,8 +43,8 @@ internal static class ChangeWarnings
     /// <summary>Says why the change in progress waits for members that are down, if it does, and what to do.</summary>
     public static IEnumerable<string> DescribeWait(IClusterMembers session, NodeSnapshot? member) =>
         member is { IsMember: true, Placement.Next: not null } // Any other node would refuse the next step.
-        && Forecast(session, member, plan: null, FindDownMembers(session, member)) is { Awaited: [_, ..] awaited }
-            ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting").Concat(DescribeStagedPlan(member))
+        && Forecast(session, member, plan: null, FindDownMembers(session, member)) is { Awaited: [_, ..] } forecast
+            ? MembershipPlanFormatter.DescribeWait(forecast, "is waiting").Concat(DescribeStagedPlan(member))
             : [];
 
     /// <summary>Adds the members that rebuilds, audits and orphaned rows wait for, which gossip omits.</summary>

@@ -13,6 +13,9 @@ internal sealed record ChangeForecast
     /// <summary>The members that are down, and without which the change cannot finish.</summary>
     public required ImmutableArray<AwaitedMember> Awaited { get; init; }
 
+    /// <summary>The records of the awaited members, which have the addresses in use.</summary>
+    public ImmutableArray<MemberRecord> AwaitedRecords { get; init; } = [];
+
     /// <summary>The member whose rows and hints the command gives up, if any.</summary>
     public required NodeId? Forgotten { get; init; }
 
@@ -38,11 +41,13 @@ internal sealed record ChangeForecast
         var running = view.Members.Select(member => member.Record.Id).Where(IsUp)
             .ToDictionary(node => node, node => limits?.GetValueOrDefault(node) ?? NodeLimits.None);
         var requests = new RequestForecast(placement, options, profile, running);
+        var awaited = wait.FindAwaited(view, TransferPlan.FromPlacement(default, placement))
+            .RemoveAll(one => IsUp(one.Node));
         return new()
         {
             Down = [.. down.Where(placement.HasMember).Order()],
-            Awaited = wait.FindAwaited(view, TransferPlan.FromPlacement(default, placement))
-                .RemoveAll(awaited => IsUp(awaited.Node)),
+            Awaited = awaited,
+            AwaitedRecords = [.. awaited.Select(one => view.Find(one.Node)?.Record).OfType<MemberRecord>()],
             Forgotten = change.Forgotten,
             HintsGivenUp = [.. change.Leaving.Where(node => !IsUp(node) && wait.HintsGivenUp.Contains(node))],
             MinReplicas = requests.CountMinReplicas(),
@@ -97,7 +102,7 @@ internal sealed record ChangeForecast
             .. DescribeLoss(),
             .. Awaited.IsEmpty
                 ? ["No member that is down is needed, so the change can finish."]
-                : MembershipPlanFormatter.DescribeWait(Awaited, "will wait"),
+                : MembershipPlanFormatter.DescribeWait(this, "will wait"),
         ];
     }
 

@@ -45,8 +45,9 @@ internal static class MembershipPlanFormatter
 
     /// <summary>Returns one line per reason to wait for members that are down, and then the next step.</summary>
     /// <param name="verb">Either "will wait" or "is waiting".</param>
-    public static IEnumerable<string> DescribeWait(ImmutableArray<AwaitedMember> awaited, string verb)
+    public static IEnumerable<string> DescribeWait(ChangeForecast forecast, string verb)
     {
+        var awaited = forecast.Awaited;
         foreach (var same in awaited.GroupBy(one => one.Reason, one => one.Node))
         {
             var (subject, possessive) = same.Count() == 1 ? ("it has", "its") : ("they have", "their");
@@ -59,9 +60,20 @@ internal static class MembershipPlanFormatter
             yield return $"The change {verb} for {string.Join(", ", same)}, because {reason}.";
         }
 
+        var addressed = forecast.AwaitedRecords.RemoveAll(record => record.Address.Length == 0);
+        foreach (var record in addressed)
+        {
+            var address = $"The cluster expects {record.Id} at {record.Address}.";
+            yield return record.Phase == MemberPhase.Joining
+                ? $"{address} If {record.Id} is running at another address, correct the address on the Membership "
+                    + $"page, or with 'admin plan join {record.Id} ADDRESS' and a commit."
+                : address;
+        }
+
+        var start = addressed.Any(record => record.Phase == MemberPhase.Joining) ? "Otherwise, start" : "Start";
         yield return awaited is [var only]
-            ? $"Start {only.Node}. If it is permanently lost, run 'admin forget {only.Node}' or 'admin replace'."
-            : $"Start {string.Join(", ", awaited.Select(one => one.Node))}. "
+            ? $"{start} {only.Node}. If it is permanently lost, run 'admin forget {only.Node}' or 'admin replace'."
+            : $"{start} {string.Join(", ", awaited.Select(one => one.Node))}. "
                 + "For each one that is permanently lost, run 'admin forget' or 'admin replace'.";
     }
 

@@ -37,27 +37,31 @@ internal sealed class MembershipPlanner(
     }
 
     /// <summary>Returns the staged changes and their effect, or null if nothing is staged.</summary>
-    public MembershipPlan? BuildPlan()
+    public MembershipPlan? BuildPlan() => BuildPlan(Staged, isRemoval: false);
+
+    private MembershipPlan? BuildPlan(StagedChanges changes, bool isRemoval)
     {
-        if (Staged.IsEmpty || view().Place(scope.RingCatalog, scope.Quorum) is not { } now)
+        if (changes.IsEmpty || view().Place(scope.RingCatalog, scope.Quorum) is not { } now)
         {
             return null;
         }
 
-        var time = GetPreviewTimestamp();
-        var planned = PreviewCommit(time);
+        var time = GetPreviewTimestamp(changes);
+        var planned = PreviewCommit(changes, isRemoval, time);
         if (planned.Place(scope.RingCatalog, scope.Quorum) is not { } placement
             || (planned.IsChanging && placement.Next is null))
         {
             return null;
         }
 
-        var records = Staged.Records.Values.Select(record => record with { ChangedAt = time });
+        var records = _pendingChangeRules.CorrectsAddresses(changes)
+            ? changes.Records.Values
+            : changes.Records.Values.Select(record => record with { ChangedAt = time });
         var next = placement.Next ?? placement.Current;
         var shares = PlannedShare.Of(now.Current, now.Quorum.N, next, placement.NextQuorum.N);
         var moves = RangeMoves.Of(placement)
             .Select(move => new PlannedMove(move.Source, move.Target, (double)move.Length / RingPosition.Count));
-        return new MembershipPlan([.. records], shares, [.. moves]) { Quorum = Staged.Quorum };
+        return new MembershipPlan([.. records], shares, [.. moves]) { Quorum = changes.Quorum };
     }
 
     /// <summary>Returns the view from which the nodes will derive their transfers after the commit.</summary>
@@ -65,17 +69,18 @@ internal sealed class MembershipPlanner(
     /// Its current ring can differ from today's. Canceling a join swaps the two rings, and a plan that the change in
     /// progress blocks starts from the result of that change.
     /// </remarks>
-    private MembershipView PreviewCommit(Instant time)
+    private MembershipView PreviewCommit(StagedChanges changes, bool isRemoval, Instant time)
     {
-        var before = IsBlocked(Staged, isRemoval: false) ? view().Completed() : view();
-        return before.Merge(Apply(Staged, before, _ => time));
+        var before = IsBlocked(changes, isRemoval) ? view().Completed() : view();
+        return before.Merge(Apply(changes, before, _ => time));
     }
 
     private CommandAnswer Execute(NodeCommand.OfMembership command) => command switch
     {
-        NodeCommand.ShowPlan => Show(command),
+        NodeCommand.ShowPlan { Removal: null } => Show(command),
         NodeCommand.ClearPlan => Clear(command),
         _ when IsNonMember => Refuse(command, PlannerMessages.NotAMember(scope.Self)),
+        NodeCommand.ShowPlan { Removal: { } lost } => PreviewRemoval(command, lost),
         NodeCommand.StageJoin join => StageJoin(join),
         NodeCommand.StageLeave leave => StageLeave(leave),
         NodeCommand.StageQuorum quorum => StageQuorum(quorum),
@@ -92,8 +97,17 @@ internal sealed class MembershipPlanner(
         return new(command.Number, PlannerMessages.Cleared(scope.Self));
     }
 
-    private CommandAnswer StageJoin(NodeCommand.StageJoin join) =>
-        ValidateJoin(join) is { } problem ? Refuse(join, problem) : Stage(join, CreateJoinRecord(join));
+    private CommandAnswer StageJoin(NodeCommand.StageJoin join)
+    {
+        if (_pendingChangeRules.FindMisaddressedJoin(join.Node, join.Address) is { } joining)
+        {
+            return (join.Tokens, join.Rack) == (joining.Tokens, joining.Rack)
+                ? Stage(join, joining with { Address = join.Address })
+                : Refuse(join, PlannerMessages.OnlyAddressCanChange(joining));
+        }
+
+        return ValidateJoin(join) is { } problem ? Refuse(join, problem) : Stage(join, CreateJoinRecord(join));
+    }
 
     private CommandAnswer StageLeave(NodeCommand.StageLeave leave)
     {
@@ -179,35 +193,59 @@ internal sealed class MembershipPlanner(
     /// <summary>Removes a permanently lost member, even during another change, and may add a replacement.</summary>
     private CommandAnswer RemoveLostMember(NodeCommand.ForgetMember lost)
     {
-        if (!Staged.IsEmpty)
-        {
-            return Refuse(lost, PlannerMessages.PlanBlocksRemoval(scope.Self));
-        }
-
-        if (_pendingChangeRules.ValidateLostMember(lost) is { } problem)
+        if (ValidateRemoval(lost) is { } problem)
         {
             return Refuse(lost, problem);
         }
 
-        var changes = StagedChanges.None;
-        if (lost.By is { } join && FindRecord(join.Node) is null or { Phase: MemberPhase.Removed })
-        {
-            if (ValidateJoin(join) is { } joinProblem)
-            {
-                return Refuse(lost, joinProblem);
-            }
-
-            changes = changes.With(CreateJoinRecord(join));
-        }
-
-        var known = FindRecord(lost.Node)!;
-        if (known.IsInNextRing)
-        {
-            changes = changes.With(CreateLeaveRecord(known));
-        }
-
-        return changes.IsEmpty ? StopWaitingFor(known, lost) : CommitRemoval(changes, lost);
+        // A 'replace' of a member that is already leaving stages only the join, so the decision names the member.
+        var changes = GetRemovalChanges(lost);
+        return changes.IsEmpty
+            ? StopWaitingFor(FindRecord(lost.Node)!, lost)
+            : new CommandAnswer.Done(lost.Number, Commit(changes, [lost.Node], GivenUpData.RowsAndHints));
     }
+
+    private CommandAnswer PreviewRemoval(NodeCommand command, NodeCommand.ForgetMember lost)
+    {
+        if (ValidateRemoval(lost) is { } problem)
+        {
+            return Refuse(command, problem);
+        }
+
+        var changes = GetRemovalChanges(lost);
+        var plan = BuildPlan(changes, isRemoval: true) ?? new([], [], []);
+        return new CommandAnswer.PlanShown(command.Number, Format(changes), plan with { Forgotten = lost.Node });
+    }
+
+    private string? ValidateRemoval(NodeCommand.ForgetMember lost)
+    {
+        if (!Staged.IsEmpty)
+        {
+            return PlannerMessages.PlanBlocksRemoval(scope.Self);
+        }
+
+        var problem = _pendingChangeRules.ValidateLostMember(lost)
+            ?? (FindNewReplacement(lost) is { } join ? ValidateJoin(join) : null);
+        if (problem is not null || GetRemovalChanges(lost) is not { IsEmpty: false } changes)
+        {
+            return problem;
+        }
+
+        var isLastMember = lost.By is null && departures.UsesDecisions && NextRingMembers.Count == 1;
+        problem = ValidateCommit(changes, isRemoval: true);
+        return problem is not null && isLastMember ? PlannerMessages.SuggestReplacement(problem) : problem;
+    }
+
+    private StagedChanges GetRemovalChanges(NodeCommand.ForgetMember lost)
+    {
+        var changes = FindNewReplacement(lost) is { } join
+            ? StagedChanges.None.With(CreateJoinRecord(join))
+            : StagedChanges.None;
+        return FindRecord(lost.Node) is { IsInNextRing: true } known ? changes.With(CreateLeaveRecord(known)) : changes;
+    }
+
+    private NodeCommand.StageJoin? FindNewReplacement(NodeCommand.ForgetMember lost) =>
+        lost.By is { } join && FindRecord(join.Node) is null or { Phase: MemberPhase.Removed } ? join : null;
 
     private CommandAnswer.Done StopWaitingFor(MemberRecord member, NodeCommand command)
     {
@@ -216,18 +254,6 @@ internal sealed class MembershipPlanner(
         return new(
             command.Number,
             wasAwaited ? PlannerMessages.NoLongerAwaited(member.Id) : PlannerMessages.AlreadyRemoved(member.Id));
-    }
-
-    private CommandAnswer CommitRemoval(StagedChanges changes, NodeCommand.ForgetMember lost)
-    {
-        if (ValidateCommit(changes, isRemoval: true) is { } problem)
-        {
-            var isLastMember = lost.By is null && departures.UsesDecisions && NextRingMembers.Count == 1;
-            return Refuse(lost, isLastMember ? PlannerMessages.SuggestReplacement(problem) : problem);
-        }
-
-        // A 'replace' of a member that is already leaving stages only the join, so the decision names the member.
-        return new CommandAnswer.Done(lost.Number, Commit(changes, [lost.Node], GivenUpData.RowsAndHints));
     }
 
     /// <summary>Applies changes, which must be valid, and returns the message for the operator.</summary>
@@ -249,6 +275,11 @@ internal sealed class MembershipPlanner(
     /// <param name="getTime">Returns the timestamp of a record, given the time of its last change.</param>
     private MembershipView Apply(StagedChanges changes, MembershipView before, Func<Instant?, Instant> getTime)
     {
+        if (_pendingChangeRules.CorrectsAddresses(changes))
+        {
+            return before.With(_pendingChangeRules.GetCorrectedRecords(changes));
+        }
+
         var records = changes.Records.Values
             .Select(record => record with { ChangedAt = getTime(FindRecord(record.Id)?.ChangedAt) });
         var isAmendment = before.IsChanging && IsAmending(changes);
@@ -353,9 +384,9 @@ internal sealed class MembershipPlanner(
         (changes.Records.GetValueOrDefault(node) ?? FindRecord(node)!).Generation;
 
     // Use a stable timestamp for previews, so that they all produce the same ring and it is built only once.
-    private Instant GetPreviewTimestamp()
+    private Instant GetPreviewTimestamp(StagedChanges changes)
     {
-        var records = Staged.Records.Values.Concat(view().Members.Select(member => member.Record));
+        var records = changes.Records.Values.Concat(view().Members.Select(member => member.Record));
         return new(1 + records.Max(record => record.ChangedAt.Microseconds));
     }
 

@@ -72,7 +72,36 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
             && view().NotReady().All(staged.Records.ContainsKey);
     }
 
-    /// <summary>Returns true if a plan removes only silent members, and may amend the pending change.</summary>
+    /// <summary>Returns the record of a silent node that is joining from another address, if there is one.</summary>
+    /// <remarks>A wrong presumption changes only the address that the members try.</remarks>
+    public MemberRecord? FindMisaddressedJoin(NodeId node, string address) =>
+        view().Find(node)?.Record is { Phase: MemberPhase.Joining, Address.Length: > 0 } known
+        && address.Length > 0 && address != known.Address && scope.IsPresumedLost(node)
+            ? known
+            : null;
+
+    /// <summary>Returns true if a plan changes nothing but the addresses of silent joining nodes.</summary>
+    public bool CorrectsAddresses(StagedChanges staged) =>
+        staged is { Quorum: null, IsEmpty: false } && staged.Records.Values.All(record =>
+            FindMisaddressedJoin(record.Id, record.Address) is { } known
+            && (known.Step, known.Tokens, known.Rack) == (record.Step, record.Tokens, record.Rack));
+
+    /// <summary>Returns the records of the pending change, with the addresses of a plan that corrects them.</summary>
+    /// <remarks>
+    /// A record must be later to win in gossip, but the order of joins and leaves determines the next ring. So all of
+    /// them advance by the same time.
+    /// </remarks>
+    public IEnumerable<MemberRecord> GetCorrectedRecords(StagedChanges staged) =>
+        from member in view().Members
+        let record = member.Record
+        where record.Phase is MemberPhase.Joining or MemberPhase.Leaving
+        select record with
+        {
+            Address = (staged.Records.GetValueOrDefault(record.Id) ?? record).Address,
+            ChangedAt = new Instant(record.ChangedAt.Microseconds + 1),
+        };
+
+    /// <summary>Returns true if a plan only corrects or removes silent members, and may amend the change.</summary>
     /// <remarks>
     /// A change that waits for a lost member cannot have completed elsewhere, so all quorums still overlap. If that
     /// presumption is wrong, see "A member was removed while it was unreachable" in guarantees.md.
@@ -80,6 +109,11 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
     /// <param name="isRemoval">True for 'forget' and 'replace'.</param>
     public bool CanAmendWith(StagedChanges staged, bool isRemoval)
     {
+        if (CorrectsAddresses(staged))
+        {
+            return true;
+        }
+
         if (staged.Quorum is not null || !staged.Leaving.All(scope.IsPresumedLost))
         {
             return false;

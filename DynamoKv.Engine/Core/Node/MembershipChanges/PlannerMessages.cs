@@ -42,6 +42,11 @@ internal static class PlannerMessages
         $"Node {known.Id} is already a member (state: {Format(known.Phase)}). "
         + "Choose a different node ID, or remove the existing member first.";
 
+    public static string OnlyAddressCanChange(MemberRecord joining) =>
+        $"Node {joining.Id} is already joining with {CountedNoun.Format(joining.Tokens, "token")} and "
+        + $"{(joining.Rack is null ? "no rack" : $"rack '{joining.Rack}'")}, and only its address can be corrected. "
+        + $"To change the others, cancel the join with 'admin forget {joining.Id}', and add the node again.";
+
     public static string FormerMemberIsRunning(NodeCommand.StageJoin join, MemberRecord known) =>
         $"Node {join.Node} cannot join from {join.Address} because a former member with that ID is still running at "
         + $"{known.Address}. Stop the old node, or choose a different ID for the new one.";

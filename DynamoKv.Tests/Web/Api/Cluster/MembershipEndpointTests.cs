@@ -132,6 +132,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
             .AssertProblem(409, "B is already a member");
         (await server.PostAsync(forget, new { node_id = "E", confirm = "E", address = "http://f:1" }))
             .AssertProblem(400, "'by'");
+        (await server.PostAsync(forget, new { node_id = "E", confirm = "E", tokens = 8 })).AssertProblem(400, "'by'");
     }
 
     [Fact]

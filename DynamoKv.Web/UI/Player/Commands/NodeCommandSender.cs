@@ -27,7 +27,11 @@ internal sealed class NodeCommandSender(
     }
 
     /// <summary>Returns true if the node accepted the command.</summary>
-    public async Task<bool> SendAsync(NodeId node, NodeCommand command)
+    public async Task<bool> SendAsync(NodeId node, NodeCommand command) =>
+        await QueryAsync(node, command) is { } response && ReportResponse(node, command, response);
+
+    /// <summary>Returns the node's response without showing it. Reports a failure to send, and returns null.</summary>
+    public async Task<CommandAnswer?> QueryAsync(NodeId node, NodeCommand command)
     {
         try
         {
@@ -39,16 +43,16 @@ internal sealed class NodeCommandSender(
                 pacer.PlayCommand(command);
             }
 
-            return ReportResponse(node, command, await pending);
+            return await pending;
         }
         catch (OperationCanceledException)
         {
-            return false; // The user left the page or canceled the fork.
+            return null; // The user left the page or canceled the fork.
         }
         catch (Exception error) when (UserFacingErrors.IsExpected(error))
         {
             tasks.ReportFailure(error);
-            return false;
+            return null;
         }
     }
 

@@ -16,6 +16,9 @@ internal sealed class MembershipModel
     private IReadOnlyCluster _session = null!;
     private ClusterSnapshot _cluster = null!;
 
+    /// <summary>Called when the plan changes without an event in the cluster.</summary>
+    public Action? Changed { get; set; }
+
     public bool IsLive { get; private set; }
 
     /// <summary>The statuses of the nodes that respond.</summary>
@@ -31,7 +34,14 @@ internal sealed class MembershipModel
         ?? RespondingMembers.FirstOrDefault(status => status.Self == PreferredPlanner)
         ?? RespondingMembers.FirstOrDefault();
 
-    public MembershipPlan? Plan => Planner?.Membership.Plan;
+    public MembershipPlan? Plan => Planner?.Membership.Plan ?? Removal?.Plan;
+
+    /// <summary>The removal that the user is reviewing. It is dropped when the facts behind it change.</summary>
+    public PlannedRemoval? Removal { get; private set; }
+
+    /// <summary>The joining nodes that the change waits for, and that do not respond at their addresses.</summary>
+    public IEnumerable<MemberRecord> SilentJoins =>
+        Records.Where(record => record.Phase == MemberPhase.Joining && MayBeLost(record.Id));
 
     /// <summary>The newest membership that a member reports, which gossip will bring to the others.</summary>
     public MembershipSnapshot? Newest { get; private set; }
@@ -47,10 +57,13 @@ internal sealed class MembershipModel
     /// <summary>The overview's nodes and the planned ones. Nodes that join or leave come first.</summary>
     public IReadOnlyList<MemberTableRow> Rows { get; private set; } = [];
 
+    /// <summary>True until the first node reports, because a real cluster is polled only on demand.</summary>
+    public bool IsAwaitingStatus => _cluster.Nodes.Values.All(node => node.Condition == NodeCondition.Unknown);
+
     /// <summary>The reason that the cluster cannot take a membership change, or null if it can.</summary>
     public string? UnavailableReason => Planner switch
     {
-        null => MembershipText.MembersNone,
+        null => IsAwaitingStatus ? HealthText.Waiting : MembershipText.MembersNone,
         { Membership.Members.IsEmpty: true } => MembershipText.MembersFixed,
         _ => null,
     };
@@ -77,6 +90,12 @@ internal sealed class MembershipModel
         Statuses = [.. StopSafety.GetStatuses(session, cluster).Values.OfType<NodeSnapshot>()];
         Newest = RespondingMembers.Select(status => status.Membership).MaxBy(membership => membership.Epoch);
         Placement = session.PlacementAt(cluster.EventNumber);
+        if (Removal is { } removal
+            && (removal.Epoch != Newest?.Epoch || !ReferenceEquals(Plan, removal.Plan)
+                || !MayBeLost(removal.Command.Node)))
+        {
+            Removal = null;
+        }
 
         var after = FindStagedRing() ?? Placement.Next ?? Placement.Current;
         Rings = _comparison.Get((Placement.Current, after), () => new RingComparison(Placement.Current, after));
@@ -84,6 +103,17 @@ internal sealed class MembershipModel
         var known = DashboardNode.List(session, cluster).Select(node => CreateRow(node.View.Id, node.RowState));
         Rows = [.. known.Concat(Newcomers.Select(node => CreateRow(node, null))).OrderBy(row => !row.IsChanging)];
     }
+
+    /// <param name="removal">The removal to review, or null to discard the current one.</param>
+    public void SetRemoval(PlannedRemoval? removal)
+    {
+        Removal = removal;
+        Update(_session, _session.Current.Head);
+        Changed?.Invoke();
+    }
+
+    /// <summary>Returns the address at which the cluster expects a member, or an empty string if unknown.</summary>
+    public string GetAddress(NodeId node) => _session.GetAddress(node);
 
     public NodeStyle GetStyle(NodeId node) => _cluster.Nodes.TryGetValue(node, out var view)
         ? NodeStyle.ForNode(view)
@@ -97,8 +127,16 @@ internal sealed class MembershipModel
         IsLive && Planner is { } planner && ChangeWarnings.FindDownMembers(_session, planner).Contains(node);
 
     /// <summary>Says what the members that are down mean for the planned or pending change, if there are any.</summary>
-    public PlanReview ReviewChange() =>
-        HasChange && Planner is { } planner ? Review(_changeReview, planner, Plan) : PlanReview.None;
+    public PlanReview ReviewChange()
+    {
+        if (!HasChange || Planner is not { } planner)
+        {
+            return PlanReview.None;
+        }
+
+        var removal = Removal is null ? null : ChangeForecast.PlanRemoval(planner.Membership, Removal.Command);
+        return Review(_changeReview, planner, removal ?? Plan);
+    }
 
     /// <summary>Returns a warning for each planned node that did not respond.</summary>
     public IEnumerable<string> GetJoinWarnings() =>
@@ -107,7 +145,7 @@ internal sealed class MembershipModel
     /// <summary>Estimates the members' disk space after the plan. Null without a plan, and in a simulation.</summary>
     public DiskForecast? ForecastDisks()
     {
-        if (!IsLive || Planner is not { Membership.Plan: { } plan } planner)
+        if (!IsLive || Planner is not { } planner || Plan is not { } plan)
         {
             return null;
         }
@@ -126,7 +164,7 @@ internal sealed class MembershipModel
     {
         var down = ChangeWarnings.FindDownMembers(_session, planner);
         var wait = ChangeWarnings.GetWait(_session, planner);
-        var inputs = (planner.Membership.Digest, plan?.Id, string.Join(' ', down), wait);
+        var inputs = (planner.Membership.Digest, plan?.Id, plan?.Forgotten, string.Join(' ', down), wait);
         return cache.Get(inputs, () => ChangeWarnings.Review(_session, planner, plan));
     }
 

@@ -9,7 +9,8 @@ internal static class MembershipSentences
     {
         if (model.UnavailableReason is { } reason)
         {
-            return (model.Planner is null ? HealthLevel.Failure : HealthLevel.Neutral, reason);
+            var hasFailed = model is { Planner: null, IsAwaitingStatus: false };
+            return (hasFailed ? HealthLevel.Failure : HealthLevel.Neutral, reason);
         }
 
         if (model.HasChange)
@@ -17,9 +18,19 @@ internal static class MembershipSentences
             return (HealthLevel.Warning, string.Join(' ', DescribeProgress(model).Concat(DescribePlan(model))));
         }
 
-        var isHealthy = model.Rows.All(row => row.State is { Level: HealthLevel.Good } or { IsMember: false });
-        var members = CountedNoun.Format(model.Placement.Current.Members.Length, "member");
-        return (isHealthy ? HealthLevel.Good : HealthLevel.Neutral, TextTemplate.Format(MembershipText.Stable, members));
+        var count = model.Placement.Current.Members.Length;
+        var members = model.Rows.Where(row => row.State.IsMember).ToList();
+        var states = members.Where(row => row.State.Level < HealthLevel.Good).OrderBy(row => row.State.Level)
+            .GroupBy(row => row.State.Words, row => row.Id)
+            .Select(same => TextTemplate.Format(
+                same.Count() == 1 ? MembershipText.MemberIs : MembershipText.MembersAre,
+                NodeNameList.Format(same), same.Key));
+        string[] problems = [.. states.Append(model.Placement.Quorum.GetShortageWarning(count)).OfType<string>()];
+        var level = problems is not [] ? HealthLevel.Warning
+            : members.TrueForAll(row => row.State.Level == HealthLevel.Good) ? HealthLevel.Good
+            : HealthLevel.Neutral;
+        var stable = TextTemplate.Format(MembershipText.Stable, CountedNoun.Format(count, "member"));
+        return (level, string.Join(' ', problems.Append(stable)));
     }
 
     public static string DescribeRings(RingComparison rings)
@@ -59,6 +70,11 @@ internal static class MembershipSentences
         if (model.Newest is { WaitingFor.IsEmpty: false } membership)
         {
             yield return TextTemplate.Format(MembershipText.WaitingFor, NodeNameList.Format(membership.WaitingFor));
+            var silent = membership.WaitingFor.Where(node => model.MayBeLost(node) && model.GetAddress(node) != "");
+            if (silent.Take(2).ToArray() is [var only]) // The plan's warning lists the addresses of several.
+            {
+                yield return TextTemplate.Format(MembershipText.NoResponseAt, only, model.GetAddress(only));
+            }
         }
     }
 
@@ -69,7 +85,16 @@ internal static class MembershipSentences
             yield break;
         }
 
-        var changes = ListChanges(plan.Joining, plan.Leaving, plan.Quorum);
+        if (plan is { Staged: [{ Phase: MemberPhase.Joining } moved] }
+            && model.Placement.Next?.HasMember(moved.Id) == true)
+        {
+            yield return TextTemplate.Format(MembershipText.PlannedAddress, moved.Id, moved.Address);
+            yield break;
+        }
+
+        var changes = plan.Forgotten is { } lost
+            ? ListChanges(plan.Joining, [], null).Prepend(TextTemplate.Format(MembershipText.OneIsRemoved, lost))
+            : ListChanges(plan.Joining, plan.Leaving, plan.Quorum);
         yield return TextTemplate.Format(MembershipText.Planned, TextTemplate.FormatList(changes));
         if (model.Placement.Next is null)
         {

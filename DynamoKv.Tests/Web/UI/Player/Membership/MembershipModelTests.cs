@@ -1,6 +1,9 @@
 // Tests the Membership tab's claims about a plan against what the cluster does after the commit.
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Live;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.UI.Cluster;
+using DynamoKv.Web.UI.Player.Health;
 using DynamoKv.Web.UI.Player.Membership;
 using DynamoKv.Web.UI.Views.Ring;
 
@@ -141,6 +144,74 @@ public sealed class MembershipModelTests : IDisposable
 
         Send(new NodeCommand.CommitPlan(default));
         Assert.False(_model.Rows.Single(row => row.Id == F).CanLeave);
+    }
+
+    [Theory]
+    [InlineData(PartitionStrategy.RandomTokens)]
+    [InlineData(PartitionStrategy.EqualPartitionsEqualTokens)]
+    public void A_corrected_address_keeps_the_next_ring(PartitionStrategy strategy)
+    {
+        var (joining, leaving) = (new NodeId("B2"), new NodeId("E")); // At the same time, B2's change comes first.
+        Start(strategy);
+        Send(new NodeCommand.StageJoin(default, joining, "http://wrong", 8, null));
+        Send(new NodeCommand.StageLeave(default, leaving));
+        Send(new NodeCommand.CommitPlan(default));
+        Advance(12);
+        var next = _model.Rings.After;
+
+        Send(new NodeCommand.StageJoin(default, joining, "http://right", 9, null));
+        Assert.Null(_model.Plan);
+        Send(new NodeCommand.StageJoin(default, joining, "http://right", 8, null));
+        Assert.Equal(0, SampleChangedShare(next, _model.Rings.After));
+        Send(new NodeCommand.CommitPlan(default));
+        _session.Controls!.Apply(new StartNodeAction(joining));
+        Advance(30);
+
+        Assert.False(_model.HasChange);
+        Assert.Equal("http://right", _model.Rows.Single(row => row.Id == joining).Committed!.Address);
+        Assert.Equal(0, SampleChangedShare(next, _model.Placement.Current));
+    }
+
+    [Fact]
+    public async Task The_banner_is_neutral_before_the_first_poll()
+    {
+        await using var cluster = new LiveClusterHarness();
+        var session = cluster[LiveClusterHarness.N1];
+
+        _model.Update(session, session.Current.Head);
+
+        Assert.Equal((HealthLevel.Neutral, HealthText.Waiting), MembershipSentences.DescribeCluster(_model));
+    }
+
+    [Fact]
+    public void The_banner_warns_about_a_member_that_is_down()
+    {
+        Start();
+        Assert.Equal(HealthLevel.Good, MembershipSentences.DescribeCluster(_model).Level);
+
+        _session.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
+        Advance(1);
+
+        var (level, text) = MembershipSentences.DescribeCluster(_model);
+        Assert.Equal(HealthLevel.Warning, level);
+        Assert.StartsWith("B is down.", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Both_banners_warn_about_fewer_members_than_replicas()
+    {
+        Start();
+        Send(new NodeCommand.StageQuorum(default, new Quorum(6, 2, 2)));
+        Send(new NodeCommand.CommitPlan(default));
+        Advance(60);
+        var dashboard = new DashboardModel(_session);
+        dashboard.Update(_session.Current);
+
+        Assert.All([MembershipSentences.DescribeCluster(_model), dashboard.Health], banner =>
+        {
+            Assert.Equal(HealthLevel.Warning, banner.Level);
+            Assert.Contains("Each key has only 5 replicas.", banner.Text, StringComparison.Ordinal);
+        });
     }
 
     [Fact]

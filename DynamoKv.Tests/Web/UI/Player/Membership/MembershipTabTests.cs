@@ -165,12 +165,16 @@ public sealed class MembershipTabTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_lost_member_is_replaced_only_after_typing_its_name()
+    public void A_replacement_is_planned_only_after_typing_the_lost_members_name()
     {
         var commands = new List<NodeCommand>();
         var form = BunitContext.Render<LostMemberForm>(with => with
             .Add(it => it.LostMember, MemberRecord.Founder(new RingMember(new NodeId("C"))))
-            .Add(it => it.OnRemove, commands.Add));
+            .Add(it => it.PlanRemoval, command =>
+            {
+                commands.Add(command);
+                return Task.FromResult<string?>(null);
+            }));
         form.Interact(it => it.Find("form").Submit());
         Assert.Equal("Type C to confirm.", form.Find("[role=alert]").TextContent);
         Assert.Empty(commands);
