@@ -1,6 +1,9 @@
 using Bunit;
+using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Views.Nodes;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab;
 
@@ -41,5 +44,21 @@ public sealed class DepartedNodeTests : LabTestBase
             label => Assert.Equal(
                 "D has left the cluster.",
                 Page.FindAll(".tool-button[disabled]").Single(one => one.TextContent == label).GetAttribute("title")));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_lesson_does_not_offer_a_departed_node_for_a_partition()
+    {
+        Open("/lab/main?k=cart:home");
+        Harness.Controls.Apply(new LeaveAction(new NodeId("D")));
+        await AdvanceAsync(60);
+        Page.WaitForAssertion(() => Assert.Equal(Members.Length, Read(".ring-surface .node").Length));
+
+        var controls = BunitContext.Render<LessonNetworkControls>(parameters => parameters
+            .Add(one => one.Allowed, [ActKind.Partition])
+            .Add(one => one.Context, Page.FindComponent<RingView>().Instance.Context));
+
+        Assert.Equal(Members, controls.FindAll("label.tick").Select(label => label.TextContent.Trim()));
     }
 }
