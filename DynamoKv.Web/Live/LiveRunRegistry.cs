@@ -19,9 +19,4 @@ internal sealed class LiveRunRegistry(LiveSession main) : IRunRegistry
 
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
         throw new SimulationRequiredException(LiveSessionLimits.SingleRunMessage);
-
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
-
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateAtEvent(file, eventCount, monitor);
 }

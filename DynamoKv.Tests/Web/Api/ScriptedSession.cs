@@ -79,9 +79,4 @@ internal sealed class ScriptedSession(IClusterSession inner, Func<ClientRequest,
     public IClusterSession Create(ScenarioFile file, ulong? seed) => this;
 
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) => this;
-
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
-
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateAtEvent(file, eventCount, monitor);
 }

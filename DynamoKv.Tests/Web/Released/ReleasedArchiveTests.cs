@@ -79,18 +79,21 @@ public sealed class ReleasedArchiveTests
         });
     }
 
-    // 0.12.0 stored a student's run like a teacher's, so only the mark of 0.13.0 makes a run public.
+    // 0.12.0 stored students' runs as public, and 0.13.0 did so with runs that may contain a teacher's solution.
     [Theory]
-    [InlineData("40f31f2e5", "archive.db", false)]
-    [InlineData("d2f2eac4c", "archive.db", true)]
-    [InlineData("d2f2eac4c", "production.db", false)]
-    public void A_saved_run_is_public_only_if_its_release_marked_it(string commit, string kind, bool isPublic)
+    [InlineData("40f31f2e5", "archive.db")]
+    [InlineData("d2f2eac4c", "archive.db")]
+    [InlineData("d2f2eac4c", "production.db")]
+    public void Only_the_main_run_of_an_older_release_is_public(string commit, string kind)
     {
         using var folder = new TemporaryFolder();
         ReleasedArchive.Unpack(commit, folder.Path, kind);
         using var database = ArchiveDatabase.Open(folder.Path);
 
-        Assert.Equal(isPublic, RunPrivacy.Of(new RunArchive(database).Find(2)!).IsPublic);
+        var runs = new RunArchive(database).All();
+
+        Assert.Contains(runs, run => run.Name != "main");
+        Assert.All(runs, run => Assert.Equal(run.Name == "main", RunPrivacy.Of(run).IsPublic));
     }
 
     [Fact]

@@ -38,10 +38,5 @@ internal sealed class ResumingRunRegistryStub(TimeProvider time) : IRunRegistry,
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
         throw new NotSupportedException();
 
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
-
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateAtEvent(file, eventCount, monitor);
-
     public void Dispose() => Run.Dispose();
 }

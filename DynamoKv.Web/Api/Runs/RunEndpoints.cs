@@ -101,7 +101,7 @@ internal static class RunEndpoints
 
         if (!playToEnd && call.Http.Request.ContentLength is null or 0 && call.Http.Request.ContentType is null)
         {
-            return BuildCreatedResponse(call, WithClock(Claim(call.Runs.CreateDemo(seed)), isRealTime));
+            return BuildCreatedResponse(call, WithClock(Publish(call.Runs.CreateDemo(seed)), isRealTime));
         }
 
         var request = await StartRunRequest.ReadAsync(call.Http, PlayParameter.Name, ClockParameter.Name);
@@ -118,7 +118,7 @@ internal static class RunEndpoints
             throw ApiException.BadRequest($"The '{PlayParameter.Name}' option requires a scenario, because the demo runs indefinitely.");
         }
 
-        var session = Claim(request.File is { } file
+        var session = Publish(request.File is { } file
             ? call.Runs.Create(file, seed ?? request.Seed)
             : call.Runs.CreateDemo(seed ?? request.Seed));
         if (!playToEnd)
@@ -232,18 +232,13 @@ internal static class RunEndpoints
         var fork = await session.ForkAsync(number, new ReplayMonitor(_ => { }, call.Http.RequestAborted));
 
         // The whole class has seen a presented run, and an API client could not own a private fork of it.
-        if (session is ReservedRun && fork is SimulationSession simulation)
-        {
-            simulation.SetPrivacy(RunPrivacy.Public);
-        }
-
-        return Claim(fork);
+        return session is ReservedRun || session.Privacy.IsPublic ? Publish(fork) : fork;
     }
 
-    /// <summary>Publishes a script's new run, because no browser owns it. A private run's fork stays private.</summary>
-    private static IClusterSession Claim(IClusterSession run)
+    /// <summary>Publishes a script's new run, because no browser owns it.</summary>
+    private static IClusterSession Publish(IClusterSession run)
     {
-        (run as SimulationSession)?.SetPrivacy(run.Privacy.Claim(run.Privacy.Owner, mayPublish: true));
+        (run as SimulationSession)?.SetPrivacy(RunPrivacy.Public);
         return run;
     }
 

@@ -18,6 +18,8 @@ namespace DynamoKv.Web.Sessions.Access;
 public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccessor visitor, RunOwner? owner = null)
     : IRunRegistry
 {
+    private const string DemoPrefix = "demo-";
+
     // Ensures that the same run always gets the same wrapper.
     private readonly ConditionalWeakTable<IClusterSession, AuthorizedRun> _wrappers = [];
 
@@ -66,25 +68,15 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     /// <inheritdoc/>
     public IClusterSession Create(ulong? seed) => CreateOwn(() => registry.Create(seed));
 
-    public IClusterSession CreateDemo(ulong? seed) => CreateOwn(() => registry.CreateDemo(seed));
+    public IClusterSession CreateDemo(ulong? seed) => CreateOwn(() => registry.CreateDemo(seed), isDemo: true);
 
     /// <inheritdoc/>
     public IClusterSession Create(ScenarioFile file, ulong? seed) =>
-        MayReplaySolution(file) ? CreateCoursework(file, seed) : CreateOwn(() => registry.Create(file, seed));
+        CreateOwn(() => registry.Create(file, seed), IsBundledDemo(file));
 
     /// <inheritdoc/>
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        file.ManualActions.IsEmpty
-            ? CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor))
-            : CreateCourseworkAtEvent(file, eventCount, monitor); // A link can carry a student's moves in any run.
-
-    /// <inheritdoc/>
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
-        CreateOwn(() => registry.CreateCoursework(file, seed));
-
-    /// <inheritdoc/>
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateOwn(() => registry.CreateCourseworkAtEvent(file, eventCount, monitor));
+        CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor));
 
     /// <inheritdoc/>
     public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) =>
@@ -107,18 +99,19 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording) =>
         Adopt(OpenAsAdmin(visitor.Current, () => registry.OpenRecording(recording)));
 
-    // A saved scenario and a graded submission carry a user's moves, but not the kind of run that they came from. Only
-    // the Lab's endless runs and the bundled scenarios are known not to be coursework.
-    private static bool MayReplaySolution(ScenarioFile file) =>
-        !file.ManualActions.IsEmpty && !DemoFile.IsEndless(file)
-        && !ReferenceEquals(file, BuiltInScenarios.Default.Find(file.Name)?.ParseResult.File);
+    // The name is not enough, because a user's file can have any name.
+    private static bool IsBundledDemo(ScenarioFile file) =>
+        file.Name.StartsWith(DemoPrefix, StringComparison.Ordinal)
+        && ReferenceEquals(file, BuiltInScenarios.Default.Find(file.Name)?.ParseResult.File);
 
     private RunScopedVisitor GetVisitorOf(IClusterSession run) => new(visitor, () => owner?.HasCreated(run) == true);
 
-    private IClusterSession CreateOwn(Func<IClusterSession> create)
+    private IClusterSession CreateOwn(Func<IClusterSession> create, bool isDemo = false)
     {
         visitor.Current.RequireScopes(AccessScope.Read);
-        return Adopt(create());
+        var created = create();
+        owner?.RecordCreation(created, isDemo);
+        return Wrap(created);
     }
 
     private IClusterSession OpenAsAdmin(Visitor user, Func<IClusterSession> open)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Web.Sessions.Archive;
@@ -15,6 +16,7 @@ namespace DynamoKv.Web.Sessions.Access;
 /// <param name="owner">Identifies the browser, or null for a user who owns no run.</param>
 internal sealed class PrivateRunFilter(IRunRegistry registry, Func<bool> seesAll, RunOwner? owner = null) : IRunRegistry
 {
+    private readonly ConcurrentDictionary<IClusterSession, bool> _shownSharedRuns = new();
     private volatile bool _hasShownOthersWork;
 
     /// <summary>Returns true for a run that a class keeps for this student, who may be on another device.</summary>
@@ -27,10 +29,15 @@ internal sealed class PrivateRunFilter(IRunRegistry registry, Func<bool> seesAll
     public RunArchiveService? StoredRuns => field ??= registry.StoredRuns?.Filter(run => IsVisible(RunPrivacy.Of(run)));
 
     /// <summary>True if this filter has returned a run that it would hide now. The caller may still hold it.</summary>
-    public bool HasShownHiddenRuns => _hasShownOthersWork && !seesAll();
+    public bool HasShownHiddenRuns =>
+        (_hasShownOthersWork && !seesAll()) || _shownSharedRuns.Keys.Any(run => !IsVisible(run));
 
     /// <summary>Call this when the runs that this filter has returned are no longer displayed.</summary>
-    public void ForgetShownRuns() => _hasShownOthersWork = false;
+    public void ForgetShownRuns()
+    {
+        _hasShownOthersWork = false;
+        _shownSharedRuns.Clear();
+    }
 
     public IClusterSession? Find(string name) => registry.Find(name) is { } run && IsVisible(run) ? run : null;
 
@@ -59,11 +66,6 @@ internal sealed class PrivateRunFilter(IRunRegistry registry, Func<bool> seesAll
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
         registry.CreateAtEvent(file, eventCount, monitor);
 
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => registry.CreateCoursework(file, seed);
-
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        registry.CreateCourseworkAtEvent(file, eventCount, monitor);
-
     public IDisposable Reserve(IClusterSession run, Func<SessionRestrictions> getRestrictions) =>
         registry.Reserve(run, getRestrictions);
 
@@ -81,8 +83,16 @@ internal sealed class PrivateRunFilter(IRunRegistry registry, Func<bool> seesAll
         registry.StoredRuns?.Find(archiveId) is { } run && !IsVisible(RunPrivacy.Of(run));
 
     // A class reserves exactly the runs that its teacher presents.
-    private bool IsVisible(IClusterSession run) =>
-        run is ReservedRun || IsOwnClassRun?.Invoke(run) == true || IsVisible(run.Privacy);
+    private bool IsVisible(IClusterSession run)
+    {
+        var privacy = run.Privacy;
+        if (privacy.IsShared)
+        {
+            _shownSharedRuns[run] = true;
+        }
+
+        return run is ReservedRun || IsOwnClassRun?.Invoke(run) == true || IsVisible(privacy);
+    }
 
     private bool IsVisible(RunPrivacy privacy)
     {

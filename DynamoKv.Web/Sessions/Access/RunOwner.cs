@@ -30,16 +30,14 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
     public void ClaimOwnership(string run) => owners.SetOwner(run, BrowserKey);
 
     /// <summary>
-    /// Records that this browser created or forked a run. Only a teacher's run becomes public, and only if it is
-    /// neither coursework nor the fork of a private run. See also <see cref="RunScopedVisitor"/>.
+    /// Records that this browser created or forked a run. The run is private, unless it is a teacher's demo. See
+    /// also <see cref="RunScopedVisitor"/>.
     /// </summary>
-    public void RecordCreation(IClusterSession run)
+    public void RecordCreation(IClusterSession run, bool isDemo = false)
     {
         var (created, isTeacher) = (AuthorizedRun.Unwrap(run), IsTeacher?.Invoke() == true);
         owners.SetCreator(created, BrowserKey);
-        var privacy = created.Privacy.Claim(KeyHash, mayPublish: isTeacher);
-        (created as SimulationSession)?.SetPrivacy(privacy);
-        (created as RecordedSession)?.Privacy = privacy;
+        SetPrivacy(created, isTeacher && isDemo ? RunPrivacy.Public : RunPrivacy.OwnedBy(KeyHash));
         if (!isTeacher)
         {
             OnStudentRunCreated?.Invoke(created);
@@ -59,7 +57,7 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
         set => owners.SetHomeRun(value ?? throw new ArgumentNullException(nameof(value)), BrowserKey);
     }
 
-    private string KeyHash => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(BrowserKey)));
+    internal string KeyHash => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(BrowserKey)));
 
     // A student keeps control of a run that the teacher has reopened.
     public bool IsOwnedByAnotherVisitor(string run) =>
@@ -75,5 +73,11 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
         {
             throw new RunReservedException(CloseDeniedMessage);
         }
+    }
+
+    internal static void SetPrivacy(IClusterSession run, RunPrivacy privacy)
+    {
+        (run as SimulationSession)?.SetPrivacy(privacy);
+        (run as RecordedSession)?.Privacy = privacy;
     }
 }

@@ -78,6 +78,15 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
         }
     }
 
+    /// <summary>Waits for any save in progress, which may have captured the earlier privacy.</summary>
+    internal void SetPrivacy(long id, RunPrivacy privacy)
+    {
+        lock (_gate)
+        {
+            archive.SetPrivacy(id, !privacy.IsPublic, privacy.StoredOwner);
+        }
+    }
+
     /// <summary>Returns a view of the archive in which only the matching runs exist.</summary>
     internal RunArchiveService Filter(Func<StoredRun, bool> isVisible) =>
         new(archive, retention, time, log) { _gate = _gate, _isVisible = isVisible };

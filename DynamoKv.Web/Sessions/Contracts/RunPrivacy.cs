@@ -9,41 +9,44 @@ namespace DynamoKv.Web.Sessions.Contracts;
 /// </summary>
 public sealed record RunPrivacy
 {
-    private const string PublicOwner = "everyone";
+    private const string PublicMark = "public";
+    private const string SharedPrefix = "shared:";
+
+    // 0.13.0 put this mark on a teacher's runs too, which may contain solutions.
+    private const string FormerPublicMark = "everyone";
 
     private RunPrivacy()
     {
     }
 
-    public static RunPrivacy Public { get; } = new() { IsPublic = true, CanBePublished = true };
+    public static RunPrivacy Public { get; } = new() { IsPublic = true };
 
-    /// <summary>A new run, which only the teacher can see until its creator claims it.</summary>
-    internal static RunPrivacy Unclaimed { get; } = new() { CanBePublished = true };
-
-    /// <summary>A new run that may contain a solution, so it stays private even if a teacher claims it.</summary>
-    internal static RunPrivacy Coursework { get; } = new();
+    /// <summary>A run that only the teacher can see, such as a new run until its creator claims it.</summary>
+    internal static RunPrivacy Unclaimed { get; } = new();
 
     public bool IsPublic { get; private init; }
 
-    /// <summary>The hash of the key of a private run's browser, or null if only the teacher may see the run.</summary>
+    /// <summary>The hash of the key of the browser that owns the run, or null if no browser owns it.</summary>
     public string? Owner { get; private init; }
 
-    /// <summary>The owner to archive. It marks a public run, because 0.12.0 stored students' runs as public.</summary>
-    internal string? StoredOwner => IsPublic ? PublicOwner : Owner;
+    /// <summary>True if the run is public because a teacher chose to share it.</summary>
+    internal bool IsShared => IsPublic && Owner is not null;
 
-    private bool CanBePublished { get; init; }
+    /// <summary>The owner to archive. It marks a public run, because older releases stored too many as such.</summary>
+    internal string? StoredOwner => IsShared ? SharedPrefix + Owner : IsPublic ? PublicMark : Owner;
 
-    /// <summary>An archived run is private unless it is marked as public, or is the shared main run.</summary>
-    internal static RunPrivacy Of(StoredRun run) =>
-        run is { Name: RunRegistry.MainName } or { IsPrivate: false, Owner: PublicOwner }
-            ? Public
-            : new() { Owner = run.Owner };
+    internal static RunPrivacy OwnedBy(string owner, bool isShared = false) =>
+        new() { Owner = owner, IsPublic = isShared };
+
+    /// <summary>An archived run is private unless it is marked as public or shared, or is the main run.</summary>
+    internal static RunPrivacy Of(StoredRun run) => run switch
+    {
+        { Name: RunRegistry.MainName } or { Owner: PublicMark } => Public,
+        { Owner: null or FormerPublicMark } => Unclaimed,
+        { Owner: var owner } when owner.StartsWith(SharedPrefix, StringComparison.Ordinal) =>
+            OwnedBy(owner[SharedPrefix.Length..], isShared: true),
+        { Owner: var owner } => OwnedBy(owner),
+    };
 
     internal RunPrivacy ForFork() => IsPublic ? Unclaimed : this;
-
-    /// <summary>Returns the privacy of a new run once its creator is known.</summary>
-    /// <param name="owner">The owner if the run stays private.</param>
-    /// <param name="mayPublish">True if the creator is a teacher or a script.</param>
-    internal RunPrivacy Claim(string? owner, bool mayPublish) =>
-        mayPublish && CanBePublished ? Public : new() { Owner = owner };
 }

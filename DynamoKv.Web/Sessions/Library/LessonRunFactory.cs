@@ -13,7 +13,7 @@ internal static class LessonRunFactory
     /// <exception cref="RunLimitException">The maximum number of runs is already open.</exception>
     public static IClusterSession Create(IRunRegistry registry, Lesson lesson, double speed, LessonPlayer? player = null)
     {
-        var session = registry.CreateCoursework(lesson.Scenario, seed: null);
+        var session = registry.Create(lesson.Scenario, seed: null);
         session.Controls?.SetSpeed(speed);
         if (player is not null)
         {

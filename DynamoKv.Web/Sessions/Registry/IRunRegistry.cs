@@ -39,13 +39,6 @@ public interface IRunRegistry
     /// <exception cref="OperationCanceledException">The replay was canceled.</exception>
     IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor);
 
-    /// <summary>Starts the run of a lesson or a challenge, which stays private even if a teacher creates it.</summary>
-    /// <inheritdoc cref="Create(ScenarioFile, ulong?)" path="/exception"/>
-    IClusterSession CreateCoursework(ScenarioFile file, ulong? seed);
-
-    /// <summary>Like <see cref="CreateAtEvent"/>, for the run of a lesson or a challenge.</summary>
-    IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor);
-
     /// <summary>
     /// Replays a stored run so that it can continue, which takes about as long as the original simulation. If the
     /// replay diverges, the recorded log is opened read-only and <see cref="IRunInfo.Restrictions"/> explains why.

@@ -87,12 +87,6 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
         Add(PlanReplay(file, eventCount, monitor));
 
-    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
-        Add(Plan(file, seed) with { Privacy = RunPrivacy.Coursework });
-
-    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        Add(PlanReplay(file, eventCount, monitor) with { Privacy = RunPrivacy.Coursework });
-
     public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null)
     {
         using var turn = _openGate.Enter(archiveId, monitor?.Cancellation ?? CancellationToken.None);

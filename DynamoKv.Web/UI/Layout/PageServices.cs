@@ -41,6 +41,7 @@ public static class PageServices
         services.TryAddSingleton(new HostingMode(AllowsRemoteClients: false));
         services.AddSingleton<RunOwnershipRegistry>();
         services.AddScoped(CreateRunOwner);
+        services.AddScoped<RunSharing>();
         services.AddScoped(
             provider =>
                 new HomeRunSelector(

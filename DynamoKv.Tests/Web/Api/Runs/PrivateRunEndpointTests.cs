@@ -106,7 +106,7 @@ public sealed partial class PrivateRunEndpointTests(PrivateRunEndpointTests.Serv
     private (string Name, string StoredName) Solve(bool isClosed)
     {
         var file = ScenarioReader.Require($"dynamokv: 1\nname: {Title}\nuntil: 5s\n");
-        var run = server.Runs.CreateCoursework(file, null);
+        var run = server.Runs.Create(file, null);
         run.Controls!.Apply(new PauseAction(new NodeId("A")));
         if (isClosed)
         {

@@ -82,7 +82,7 @@ public sealed class PrivateRunFilterTests : IDisposable
     [Fact]
     public async Task A_presented_run_is_public_and_a_students_fork_of_it_is_not()
     {
-        var presented = _server.Runs.CreateCoursework(Homework, null);
+        var presented = _server.Runs.Create(Homework, null);
         using var reservation = _server.Runs.Reserve(presented, () => SessionRestrictions.None);
 
         var fork = await Student("ann").Find(presented.Name)!.ForkAsync(0);
@@ -92,19 +92,19 @@ public sealed class PrivateRunFilterTests : IDisposable
     }
 
     [Theory]
-    [InlineData("default", true)]
+    [InlineData("default", false)]
     [InlineData("demo", true)]
     [InlineData("bundled demo", true)]
-    [InlineData("file", true)]
-    [InlineData("link", true)]
-    [InlineData("recording", true)]
-    [InlineData("fork of main", true)]
-    [InlineData("lesson", false)]
-    [InlineData("challenge", false)]
+    [InlineData("file", false)]
+    [InlineData("link", false)]
+    [InlineData("recording", false)]
+    [InlineData("fork of main", false)]
+    [InlineData("file named like a demo", false)]
+    [InlineData("bundled scenario", false)]
     [InlineData("fork of a lesson", false)]
     [InlineData("file with moves", false)]
     [InlineData("link with moves", false)]
-    public void A_students_run_is_private_however_it_was_created(string way, bool isPublicForTeacher)
+    public void Every_run_is_private_except_the_teachers_demo(string way, bool isPublicForTeacher)
     {
         var (anns, teachers) = (Create(Tab("ann"), way).Name, Create(Tab("teacher"), way).Name);
 
@@ -133,20 +133,58 @@ public sealed class PrivateRunFilterTests : IDisposable
         Assert.Null(Tab("bob").Find(fork.Name));
     }
 
-    [Fact]
-    public void A_stored_run_stays_public_unless_the_last_release_stored_it()
+    [Theory]
+    [InlineData("NULL")] // 0.12.0
+    [InlineData("'everyone'")] // 0.13.0
+    public void A_public_run_of_an_older_release_is_the_teachers_until_it_is_shared(string owner)
     {
-        var run = Tab("teacher").Create(Homework, null);
+        var run = Tab("teacher").CreateDemo(null);
         run.Controls!.Apply(new PauseAction(SessionTestHarness.NodeA));
         var id = run.ArchiveStatus.ArchiveId!.Value;
         _server.Runs.Close(run.Name);
         Assert.NotNull(Filter("bob").StoredRuns!.Find(id));
 
-        // This is how 0.12.0 stored a student's run of a scenario file.
-        _archive.Change(connection => connection.Execute("UPDATE run_details SET is_coursework = 0, owner = NULL"));
+        _archive.Change(connection => connection.Execute($"UPDATE run_details SET is_coursework = 0, owner = {owner}"));
 
         AssertHidden(Filter("bob"), id);
-        Assert.NotNull(Filter("teacher").Open(id).Controls);
+        Sharing("teacher").SetShared(run.Name, id, isShared: true);
+        Assert.NotNull(Filter("bob").StoredRuns!.Find(id));
+    }
+
+    [Fact]
+    public void A_shared_run_stays_shared_after_a_restart_until_the_teacher_stops_sharing()
+    {
+        var run = Solve(Tab("teacher"));
+        var id = run.ArchiveStatus.ArchiveId!.Value;
+        Sharing("teacher").SetShared(run.Name, id, isShared: true);
+        Assert.NotNull(Tab("bob").Find(run.Name));
+        Assert.Null(Tab("bob").Find(Tab("teacher").Adopt(run.Fork(0)).Name));
+
+        _server.Dispose();
+        (_server, _owners) = StartServer();
+        var bob = Filter("bob");
+        Assert.NotNull(bob.Find(bob.Open(id).Name));
+        Assert.False(bob.HasShownHiddenRuns);
+
+        Sharing("teacher").SetShared($"stored-{id}", id, isShared: false);
+        Assert.True(bob.HasShownHiddenRuns);
+        Assert.Equal("main", Assert.Single(bob.All).Name);
+        AssertHidden(bob, id);
+    }
+
+    [Theory]
+    [InlineData("ann", "ann")]
+    [InlineData("ann", "teacher")]
+    [InlineData("teacher", "ann")]
+    public void Only_the_teacher_shares_and_only_the_teachers_runs(string creator, string sharer)
+    {
+        var run = Solve(Tab(creator));
+
+        Sharing(sharer).SetShared(run.Name, run.ArchiveStatus.ArchiveId, isShared: true);
+
+        Assert.Null(Tab("bob").Find(run.Name));
+        Assert.Null(Sharing(sharer).IsShared(run.Name, run.ArchiveStatus.ArchiveId));
+        Assert.Null(Sharing(sharer).IsShared("main", null));
     }
 
     [Fact]
@@ -172,8 +210,8 @@ public sealed class PrivateRunFilterTests : IDisposable
             "link" => runs.CreateAtEvent(Homework, 5, monitor),
             "recording" => ((IRunRegistry)runs).OpenRecording(SampleRecording.Default),
             "fork of main" => runs.Adopt(runs.Main.Fork(0)),
-            "lesson" => runs.CreateCoursework(Homework, null),
-            "challenge" => runs.CreateCourseworkAtEvent(Homework, 5, monitor),
+            "file named like a demo" => runs.Create(Homework with { Name = "demo-anti-entropy" }, null),
+            "bundled scenario" => runs.Create(BuiltInScenarios.Default.Find("figure-3")!.ParseResult.File!, null),
             "fork of a lesson" => runs.Adopt(Solve(runs).Fork(0)),
             "file with moves" => runs.Create(Solve(runs).SaveAsScenario()!, null),
             "link with moves" => runs.CreateAtEvent(Solve(runs).SaveAsScenario()!, 5, monitor),
@@ -183,7 +221,7 @@ public sealed class PrivateRunFilterTests : IDisposable
 
     private static IClusterSession Solve(AuthorizedRunRegistry student)
     {
-        var run = student.CreateCoursework(Homework, null);
+        var run = student.Create(Homework, null);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
         run.Controls.Apply(new PauseAction(SessionTestHarness.NodeA));
         return run;
@@ -209,6 +247,8 @@ public sealed class PrivateRunFilterTests : IDisposable
 
     private RunOwner Owner(string browser) =>
         new(_owners) { BrowserKey = browser, IsTeacher = () => browser == "teacher" };
+
+    private RunSharing Sharing(string browser) => new(_server.Runs, Owner(browser));
 
     private PrivateRunFilter Filter(string browser) => new(_server.Runs, () => browser == "teacher", Owner(browser));
 

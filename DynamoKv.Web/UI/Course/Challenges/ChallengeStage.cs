@@ -51,11 +51,11 @@ internal sealed class ChallengeStage : IDisposable
 
     /// <summary>Shows the start of a scenario. Returns false on an error.</summary>
     public bool TryOpen(ScenarioFile scenario) =>
-        TryShow(default, () => Open(() => _registry.CreateCoursework(scenario, null)));
+        TryShow(default, () => Open(() => _registry.Create(scenario, null)));
 
     /// <summary>Shows the end of a scenario, with a timeline from its start. Returns false on an error.</summary>
     public bool TryReplay(ScenarioFile scenario) => TryShow(default, () => Open(() =>
-        _registry.CreateCourseworkAtEvent(
+        _registry.CreateAtEvent(
             scenario, long.MaxValue, new ReplayMonitor(_ => { }, CancellationToken.None))));
 
     /// <summary>Shows the latest state of another run, with a timeline from the origin.</summary>
@@ -63,7 +63,7 @@ internal sealed class ChallengeStage : IDisposable
     {
         if (!IsRunOpen || !LessonRunFactory.TryFollow(_run.Session, leader))
         {
-            Open(() => _registry.CreateCoursework(scenario, null));
+            Open(() => _registry.Create(scenario, null));
             if (!LessonRunFactory.TryFollow(_run.Session, leader))
             {
                 throw new InvalidOperationException(_run.State.StopReason ?? ChallengeText.NotDrawn);

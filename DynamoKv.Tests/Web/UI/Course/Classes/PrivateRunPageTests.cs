@@ -58,6 +58,21 @@ public sealed class PrivateRunPageTests : ClassroomPageTestBase
         Assert.Equal(rows, Open("/runs").WaitForElements("[data-run]").Count);
     }
 
+    [Fact]
+    public void The_teacher_shares_a_run_on_the_Runs_page_and_stops_sharing_it()
+    {
+        Solve();
+        var classroom = Classrooms.Start()!;
+        SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
+        var (page, run) = (Open("/runs"), Harness.Runs.All[^1]);
+
+        page.WaitForElement("[aria-label^='Share with students']").Click();
+        page.WaitForAssertion(() => Assert.True(run.Privacy.IsPublic));
+
+        page.WaitForElement("[aria-label^='Stop sharing']").Click();
+        page.WaitForAssertion(() => Assert.False(run.Privacy.IsPublic));
+    }
+
     [Slow]
     [Theory]
     [InlineData("/lessons/n-r-w", ".lesson-pane")]
@@ -73,7 +88,7 @@ public sealed class PrivateRunPageTests : ClassroomPageTestBase
     {
         var file = ScenarioReader.Require(
             $"dynamokv: 1\nname: homework\nuntil: 50s\ncluster: {{ nodes: [A, B, {SecretNode}] }}\n");
-        Harness.Runs.CreateCoursework(file, null).Controls!
+        Harness.Runs.Create(file, null).Controls!
             .AdvanceTo(Instant.After(TimeSpan.FromSeconds(2)), TestContext.Current.CancellationToken);
     }
 }
