@@ -13,7 +13,7 @@ items:
   - { challenge: stale-read, points: 4 }
   - { challenge: fresh-reads, points: 3 }
   - points: 4
-    # Students can read this file, so the challenge states its par and omits its solution.
+    # A challenge states its solution or only its par. The link and the handout from Teach always have the par.
     challenge:
       dynamokv_challenge: 1
       id: unacknowledged-write

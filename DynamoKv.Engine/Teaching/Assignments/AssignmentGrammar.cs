@@ -16,7 +16,7 @@ internal static class AssignmentGrammar
 
     private const string LessonRemedy =
         "write it inline. If you saved the lesson on a server, open this file on that server's Teach page, "
-        + "and use the complete file that it offers";
+        + "and use the handout that it offers";
 
     private static readonly MappingFieldFactory<Assignment> Fields = new(new Assignment());
     private static readonly MappingFieldFactory<ItemDraft> ItemFields = new(new ItemDraft());

@@ -4,9 +4,22 @@ using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Engine.Assignments;
 
-/// <summary>Turns the bytes of an assignment or a submission into a syntax tree.</summary>
+/// <summary>Converts between the text of an assignment or a submission and its syntax tree.</summary>
 internal static class HomeworkText
 {
+    private const string ItemsField = "items";
+
+    /// <summary>Changes each item of a valid assignment. Returns YAML with one line per item and no comments.</summary>
+    public static string RewriteItems(string assignment, Func<TextNode.Mapping, TextNode.Mapping> change)
+    {
+        var root = (TextNode.Mapping)YamlText.Parse(assignment);
+        var fields = root.Without(ItemsField).Entries
+            .Select(entry => $"{YamlFlowFormatter.Format(entry.Name)}: {YamlFlowFormatter.Format(entry.Value)}\n");
+        var items = ((TextNode.Sequence)root.Find(ItemsField)!).Items
+            .Select(item => $"  - {YamlFlowFormatter.Format(change((TextNode.Mapping)item))}\n");
+        return $"{string.Concat(fields)}{ItemsField}:\n{string.Concat(items)}";
+    }
+
     /// <summary>Returns true if the file has the top-level field that holds a format's version.</summary>
     public static bool Declares(ReadOnlySpan<byte> bytes, string versionField)
     {

@@ -107,7 +107,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
             InputFileContent.CreateFromText($"{SampleAssignment.Header}items: [ {{ lesson: {LessonId} }} ]", "a.yaml"));
 
         Assert.Equal(ClassAccessText.ClassIsOpen, panel.WaitForElement("[role=alert] p").TextContent);
-        Assert.DoesNotContain(TeachText.DownloadComplete, panel.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain(TeachText.DownloadHandout, panel.Markup, StringComparison.Ordinal);
     }
 
     [Fact]

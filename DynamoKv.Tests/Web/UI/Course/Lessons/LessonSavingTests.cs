@@ -159,7 +159,7 @@ public sealed class LessonSavingTests : LessonPageTestBase
             InputFileContent.CreateFromText($"{SampleAssignment.Header}items: [ {{ lesson: {id} }} ]", "week.yaml"));
 
         panel.WaitForAssertion(() => Assert.Contains(
-            " week-complete.yaml ", panel.FindComponent<CopyableCommand>().Instance.Command, StringComparison.Ordinal));
+            " week-handout.yaml ", panel.FindComponent<CopyableCommand>().Instance.Command, StringComparison.Ordinal));
         var link = panel.Find("a[href*='#assignment=']").GetAttribute("href")!;
         Assert.Equal("Mine", Assert.Single(SampleAssignment.Require(AssignmentLink.Read(link)!).Items).Title);
     }
