@@ -16,6 +16,6 @@ internal static class ExitCodes
     /// <summary>The exit code when 'admin wait' finds a member that cannot store writes.</summary>
     public const int MemberUnwritable = 4;
 
-    /// <summary>The exit code when an import had no error, but left out keys that may have been deleted.</summary>
+    /// <summary>The exit code when an import or grading had no error, but left out some keys or grades.</summary>
     public const int Incomplete = 4;
 }

@@ -39,10 +39,12 @@ internal sealed class GradeSheet
                 + "variant. Review the rows marked 'Other variant'.");
         }
 
-        if (rows.Count(row => !row.UnknownItems.IsEmpty) is > 0 and var unknown)
+        if (rows.Where(row => !row.UnknownItems.IsEmpty).ToList() is [_, ..] unknown)
         {
-            Notes = Notes.Add($"Warning: {FormatCount(unknown, "file answers", "files answer")} items that the assignment "
-                + $"does not have: {ListItems(rows.SelectMany(row => row.UnknownItems))}. If you renamed an item, restore its ID.");
+            Notes = Notes.Add($"Warning: {FormatCount(unknown.Count, "file answers", "files answer")} items that the "
+                + $"assignment does not have: {ListItems(unknown.SelectMany(row => row.UnknownItems))}. "
+                + $"Students: {string.Join(", ", unknown.Select(row => row.Student).Distinct())}. "
+                + "If you renamed an item, restore its ID. To drop an item, keep it with 'points: 0'.");
         }
 
         Notes = Notes.AddRange(OriginReview.Summarize(rows, version));

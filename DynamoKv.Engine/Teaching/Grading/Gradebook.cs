@@ -23,8 +23,6 @@ internal sealed partial class Gradebook
     private static readonly string[] OtherColumns =
         ["Section", "Notes", "Group", "Institution", "Department", "Status", "Maximum Grade", "Feedback comments"];
 
-    private static readonly string[] Exemptions = ["EX", "Excused", "N/A"];
-
     private readonly List<List<string>> _rows;
     private readonly Dictionary<string, int> _indexes = [];
     private readonly char _separator;
@@ -81,8 +79,10 @@ internal sealed partial class Gradebook
         return decimal.TryParse(number, CultureInfo.InvariantCulture, out var points) ? points : null;
     }
 
-    /// <summary>Canvas writes "EX" for an excused student, and "N/A" if the student cannot be graded.</summary>
-    public static bool IsExemption(string grade) => Exemptions.Any(mark => AreSame(mark, grade));
+    public static bool IsExcused(string grade) => AreSame(grade, "EX") || AreSame(grade, "Excused");
+
+    /// <summary>Also true for "N/A", which Canvas writes if the student cannot be graded for the assignment.</summary>
+    public static bool IsExemption(string grade) => IsExcused(grade) || AreSame(grade, "N/A");
 
     /// <summary>Selects the column that has the assignment's name or ID. Returns false if there is none.</summary>
     /// <exception cref="GradingException">Several columns match.</exception>

@@ -45,7 +45,17 @@ internal sealed class RosterMatcher
         if (exported is not null && Gradebook.IsExemption(exported))
         {
             var unused = files is [] ? "" : $" Not entered: {string.Join(", ", files.Select(row => row.File))}.";
-            return [$"Excused: {student.Name} keeps the grade {exported}.{unused}"];
+            var status = Gradebook.IsExcused(exported) ? "Excused" : "Not applicable";
+            return [$"{status}: {student.Name} keeps the grade {exported}.{unused}"];
+        }
+
+        if (Array.Find(files, row => !row.UnknownItems.IsEmpty) is { } misfit)
+        {
+            return
+            [
+                $"Not entered: {student.Name} has work for items that the assignment does not have, in {misfit.File}. "
+                + "The grade is unchanged.",
+            ];
         }
 
         if (files.MaxBy(row => (row.IsGraded, row.Points)) is not { } best)

@@ -92,6 +92,7 @@ internal sealed class GradeCommand : OfflineCommand
         Exit codes:
           0   Every file has a row in grades.csv, whatever its grade.
           2   The input is invalid, the results could not be written, or grading was interrupted.
+          4   A submission has work for items that the assignment lacks. Its cell in gradebook.csv is unchanged.
         """;
 
     /// <summary>Resolves the IDs in an assignment as the homework page does, without saved lessons.</summary>
@@ -270,15 +271,16 @@ internal sealed class GradeCommand : OfflineCommand
         var notes = skipped.Count == 0 ? sheet.Notes : sheet.Notes.Insert(
             0, $"Skipped because they are not submissions: {string.Join(", ", skipped.Take(MaxListedNames))}{more}.");
         notes = notes.AddRange(roster?.Write(sheet, output) ?? []);
+        var exitCode = rows.All(row => row.UnknownItems.IsEmpty) ? ExitCodes.Success : ExitCodes.Incomplete;
         if (result.GetValue(_jsonOption))
         {
             await context.Output.WriteAsync(sheet.ToJson(notes), CancellationToken.None);
-            return ExitCodes.Success;
+            return exitCode;
         }
 
         var summary = Invariant($"Solved: {rows.Count(row => row.IsSolved):N0} of {rows.Length:N0}. ")
             + $"The full reasons and the paths of the replays are in {sheetPath}.";
         PrintTable(sheet, [summary, .. notes], context.Output);
-        return ExitCodes.Success;
+        return exitCode;
     }
 }

@@ -21,6 +21,7 @@ public sealed class CoursePlatformTests : IDisposable
 
     private readonly TemporaryFolder _folder = new();
     private Encoding _rosterEncoding = new UTF8Encoding();
+    private int _expectedExitCode;
 
     public void Dispose() => _folder.Dispose();
 
@@ -194,11 +195,33 @@ public sealed class CoursePlatformTests : IDisposable
         Assert.Matches($"^b,s2,.*{note}", flagged);
     }
 
+    [Theory]
+    [InlineData("4.00", false)]
+    [InlineData("", false)]
+    [InlineData("4.00", true)]
+    public async Task Work_for_an_unknown_item_leaves_only_that_students_cell_unchanged(string cell, bool hasOtherFile)
+    {
+        const string Header = "Student,ID,SIS User ID,Week 3 (77)\r\nPoints Possible,,,5.00\r\n";
+        var solved = Solve("s1");
+        var renamed = new Submission("week-3", "s1").With("part-1", solved.Answers["merge-clocks"]);
+        (string, string)[] other = hasOtherFile ? [("c", Write(new("week-3", "s1")))] : [];
+        _expectedExitCode = 4;
+
+        var output = await GradeAsync(
+            $"{Header}Ann,11,s1,{cell}\r\nBob,12,s2,1.00\r\nCy,13,s3,N/A\r\n",
+            [("a", Write(renamed)), ("b", Write(Solve("s2"))), .. other]);
+
+        Assert.Equal($"{Header}Ann,11,s1,{cell}\r\nBob,12,s2,5\r\nCy,13,s3,N/A\r\n", Read("out/gradebook.csv"));
+        Assert.Contains("Not entered: Ann", output, StringComparison.Ordinal);
+        Assert.Contains("Not applicable: Cy", output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Feedback_has_the_worked_solution_and_unknown_items_are_reported()
     {
         var typed = new ItemAnswer.ToQuestions(["<b>guess"]);
         var question = new AssignmentVariant(Assignment, "s1").QuestionsOf((AssignmentItem.OfQuestions)Assignment.Items[0])[0];
+        _expectedExitCode = 4;
 
         var output = await GradeAsync(null, ("a", Write(new Submission("week-3", "s1").With("merge-clocks", typed).With("renamed", typed))));
 
@@ -250,7 +273,7 @@ public sealed class CoursePlatformTests : IDisposable
         await File.WriteAllTextAsync(GetPath("roster.csv"), roster, _rosterEncoding);
         await using StringWriter output = new(), errors = new();
         string[] arguments = ["grade", GetPath("week.yaml"), GetPath("in.zip"), "--out", GetPath("out"), "--timeout", "1h", .. options];
-        Assert.Equal(0, await CliRunner.RunAsync(roster is null ? arguments : [.. arguments, "--roster", GetPath("roster.csv")], output, errors));
+        Assert.Equal(_expectedExitCode, await CliRunner.RunAsync(roster is null ? arguments : [.. arguments, "--roster", GetPath("roster.csv")], output, errors));
         return output.ToString();
     }
 
