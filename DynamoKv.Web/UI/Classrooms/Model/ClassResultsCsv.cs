@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Lessons;
 using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
@@ -22,14 +23,18 @@ public static class ClassResultsCsv
     {
         var (member, right, firstTry, scored) = (row.Member, row.RightCount, row.FirstTryCount, grid.ScoredCount);
         return row.Cells.Zip(grid.Columns, (cell, column) => Csv.Row(
-            LineEnd, member.Nickname, column.Title, FormatCellState(cell.State), FormatDigits(cell.Attempts),
-            cell.Answer ?? "", member.StudentId, FormatDigits(column.LessonNumber),
-            column.IsPrediction ? "prediction" : "step", cell.Details.Question ?? "", cell.Details.FirstAnswer ?? "",
+            LineEnd, member.Nickname, ToPlainText(column, column.Title), FormatCellState(cell.State),
+            FormatDigits(cell.Attempts), ToPlainText(column, cell.Answer), member.StudentId,
+            FormatDigits(column.LessonNumber), column.IsPrediction ? "prediction" : "step",
+            ToPlainText(column, cell.Details.Question), ToPlainText(column, cell.Details.FirstAnswer),
             column.IsScored ? Format(cell.IsRightFirstTry) : "",
             FormatDigits(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
             Format(cell.Details.FirstAt), Format(cell.Details.LastAt), Format(member.JoinedAt),
             FormatDigits(right), FormatDigits(firstTry), FormatDigits(scored)));
     }
+
+    private static string ToPlainText(ProgressColumn column, string? text) =>
+        column.HasMarkup ? InlineMarkup.ToPlainText(text ?? "") : text ?? "";
 
     private static string Format(bool value) => value ? "yes" : "no";
 
