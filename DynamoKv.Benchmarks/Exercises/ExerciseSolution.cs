@@ -26,6 +26,6 @@ public sealed record ExerciseSolution(int Exercise, string Name, Func<SimulateOp
 
     public override string ToString() => $"{Exercise}: {Name}";
 
-    /// <param name="Run">The failing run, or null for a test of the lock that no run made fail.</param>
+    /// <param name="Run">The failing run, or null if no run failed, as with a forbidden type.</param>
     public sealed record Rejection(long? Run, Exception Reason);
 }

@@ -12,9 +12,12 @@ internal static class CheckSteps
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     /// <summary>Hunts in a cluster with the given number of nodes, in which R and W both equal the quorum.</summary>
+    /// <param name="solution">The function that creates or runs the student's code.</param>
     public static async Task<HuntReport> HuntAsync(
-        SimulateOptions? options, int nodes, int quorum, Func<SimulatedWorld, Task> test, string network = "")
+        Delegate solution, SimulateOptions? options, int nodes, int quorum, Func<SimulatedWorld, Task> test,
+        string network = "")
     {
+        ForbiddenTypes.RequireNoneIn(solution);
         if (Environment.GetEnvironmentVariable("DYNAMOKV_CASE") is { Length: > 0 } reportedCase)
         {
             await Simulate.ReplayAsync(reportedCase, test);

@@ -10,7 +10,7 @@ internal static class EditableCartCheck
 
     public static Task<HuntReport> HuntAsync(
         Func<Device, string, IEditableCart> create, SimulateOptions? options = null) =>
-        CheckSteps.HuntAsync(options, nodes: 3, quorum: 1, async world =>
+        CheckSteps.HuntAsync(create, options, nodes: 3, quorum: 1, async world =>
         {
             var (ann, bob) = (CreateShopper("ann"), CreateShopper("bob"));
             Item[] items = [new("milk"), new("eggs"), new("tea")];

@@ -8,7 +8,7 @@ internal static class GrowingCartCheck
     private const string Key = "cart";
 
     public static Task<HuntReport> HuntAsync(Func<Device, string, ICart> create, SimulateOptions? options = null) =>
-        CheckSteps.HuntAsync(options, nodes: 4, quorum: 2, async world =>
+        CheckSteps.HuntAsync(create, options, nodes: 4, quorum: 2, async world =>
         {
             List<string> added = [];
             await world.FinishAndSettleAsync(

@@ -9,7 +9,7 @@ internal static class LockChallengeCheck
     public static async Task<string> HuntAsync(
         Func<SimulatedWorld, Func<string, ILock>, Task> test, SimulateOptions? options = null)
     {
-        await HuntInClusterAsync(options, async world =>
+        await HuntInClusterAsync(test, options, async world =>
         {
             world.Note("This run uses the ideal lock, so the test must pass.");
             await test(world, new LockReferee(world, isIdeal: true).GetHandle);
@@ -17,7 +17,7 @@ internal static class LockChallengeCheck
 
         try
         {
-            await HuntInClusterAsync(options, async world =>
+            await HuntInClusterAsync(test, options, async world =>
             {
                 var referee = new LockReferee(world, isIdeal: false);
                 try
@@ -40,6 +40,7 @@ internal static class LockChallengeCheck
             + "the first one holds it, and throw if both succeed.");
     }
 
-    private static Task<HuntReport> HuntInClusterAsync(SimulateOptions? options, Func<SimulatedWorld, Task> test) =>
-        CheckSteps.HuntAsync(options, nodes: 5, quorum: 2, test);
+    private static Task<HuntReport> HuntInClusterAsync(
+        Delegate solution, SimulateOptions? options, Func<SimulatedWorld, Task> test) =>
+        CheckSteps.HuntAsync(solution, options, nodes: 5, quorum: 2, test);
 }

@@ -21,7 +21,7 @@ internal sealed class UploaderCheck(SimulatedWorld world, Func<Device, IUploader
 
     public static Task<HuntReport> HuntAsync(Func<Device, IUploader> create, SimulateOptions? options = null) =>
         CheckSteps.HuntAsync(
-            options, nodes: 3, quorum: 2, world => new UploaderCheck(world, create).RunAsync(), FixedNetwork);
+            create, options, nodes: 3, quorum: 2, world => new UploaderCheck(world, create).RunAsync(), FixedNetwork);
 
     private async Task RunAsync()
     {

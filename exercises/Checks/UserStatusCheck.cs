@@ -9,7 +9,7 @@ internal static class UserStatusCheck
 
     public static Task<HuntReport> HuntAsync(
         Func<Device, string, IUserStatus> create, SimulateOptions? options = null) =>
-        CheckSteps.HuntAsync(options, nodes: CheckSteps.Replicas, quorum: 1, async world =>
+        CheckSteps.HuntAsync(create, options, nodes: CheckSteps.Replicas, quorum: 1, async world =>
         {
             var phone = create(Device.Create(world, "phone"), Key);
             var laptop = create(Device.Create(world, "laptop"), Key);

@@ -8,7 +8,7 @@ internal static class VisitCounterCheck
     private const string Key = "counter";
 
     public static Task<HuntReport> HuntAsync(Func<Device, string, ICounter> create, SimulateOptions? options = null) =>
-        CheckSteps.HuntAsync(options, nodes: 3, quorum: 1, async world =>
+        CheckSteps.HuntAsync(create, options, nodes: 3, quorum: 1, async world =>
         {
             var total = 0;
             await world.FinishAndSettleAsync(Task.WhenAll(VisitAsync("ann"), VisitAsync("bob")));

@@ -36,6 +36,19 @@ public sealed class ExerciseCheckTests : IDisposable
             $"The solution failed by accident: {rejection.Reason}");
     }
 
+    [Theory]
+    [InlineData("1: KeepsASharedSet", "SharedSet")]
+    [InlineData("2: KeepsASharedSet", "SharedSet")]
+    [InlineData("3: CountsInAHelper", "SharedCounter")]
+    public async Task A_mergeable_type_is_rejected_by_name(string name, string type)
+    {
+        var solution = ExerciseCatalog.Wrong.Single(wrong => $"{wrong}" == name);
+
+        var error = await Assert.ThrowsAsync<RequirementException>(() => solution.HuntAsync(CreateOptions(runs: 1)));
+
+        Assert.Contains($"uses {type}", error.Message, StringComparison.Ordinal);
+    }
+
     private SimulateOptions CreateOptions(int runs) =>
         new() { Runs = runs, OutputFolder = _folder, CancellationToken = TestContext.Current.CancellationToken };
 }
