@@ -211,7 +211,7 @@ public sealed class PrivateRunFilterTests : IDisposable
             "recording" => ((IRunRegistry)runs).OpenRecording(SampleRecording.Default),
             "fork of main" => runs.Adopt(runs.Main.Fork(0)),
             "file named like a demo" => runs.Create(Homework with { Name = "demo-anti-entropy" }, null),
-            "bundled scenario" => runs.Create(BuiltInScenarios.Default.Find("figure-3")!.ParseResult.File!, null),
+            "bundled scenario" => runs.Create(BuiltInScenarios.Default.Find("a-hot-key")!.ParseResult.File!, null),
             "fork of a lesson" => runs.Adopt(Solve(runs).Fork(0)),
             "file with moves" => runs.Create(Solve(runs).SaveAsScenario()!, null),
             "link with moves" => runs.CreateAtEvent(Solve(runs).SaveAsScenario()!, 5, monitor),

@@ -174,6 +174,20 @@ public sealed class ClassStateTests
         Assert.Equal($"Ann,Who?,{expected}", ClassResultsCsv.Format(classroom).Split("\r\n")[1]);
     }
 
+    [Theory]
+    [InlineData("clocks/vote", "Who has cart?", "B")]
+    [InlineData("", "Who has `cart`?", "*B*")]
+    public void The_results_csv_drops_a_lessons_markup_but_keeps_a_teachers_text(string step, string asked, string answer)
+    {
+        var classroom = CreateClass("Ann")
+            .OpenPrediction(new PredictionDefinition("Who has `cart`?", ["A", "*B*"], 1) { StepId = step }).State
+            .RecordAnswer(GetMemberId("Ann"), 1).State.ClosePrediction().State.RevealPrediction().State;
+
+        Assert.StartsWith(
+            $"Ann,{asked},right,1,{answer},,,prediction,{asked},{answer},",
+            ClassResultsCsv.Format(classroom).Split("\r\n")[1], StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_results_csv_escapes_spreadsheet_formulas()
     {
