@@ -237,6 +237,8 @@ public static class DynamoKvServer
         services.AddSingleton(options.Simulation);
         services.AddSingleton(options.Classes);
         services.AddSingleton(options.TeacherPassword);
+        services.AddSingleton(provider => new TeacherSignIns(
+            options.TeacherPassword, provider.GetRequiredService<TimeProvider>(), options.DataFolder));
         services.AddSingleton(ServerConfigurationSummaryBuilder.Build(options));
         services.AddSingleton(ScenarioLibrary.Create(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Create(options.Simulation.DataFolder));

@@ -16,5 +16,9 @@ public sealed class TeacherPassword(string? password)
     public bool Matches(string? input) =>
         _hash is not null && CryptographicOperations.FixedTimeEquals(_hash, Hash(input ?? ""));
 
+    /// <summary>Returns a digest that depends on both the text and the password.</summary>
+    internal string Sign(string text) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(_hash ?? [], Encoding.UTF8.GetBytes(text)));
+
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

@@ -67,7 +67,8 @@ public static class PageServices
         services.AddScoped<ClassMemberships>();
         services.AddScoped<ClassProgressReporter>();
         services.TryAddSingleton(TeacherPassword.None);
-        services.AddSingleton<TeacherSignIns>().AddScoped<LessonAccess>().AddScoped<StudentRunTracker>();
+        services.TryAddSingleton<TeacherSignIns>();
+        services.AddScoped<LessonAccess>().AddScoped<StudentRunTracker>();
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
