@@ -2,14 +2,15 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Challenges;
 using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Practice;
 using DynamoKv.Web.UI.Shared.Preferences;
 
 namespace DynamoKv.Web.UI.Course.Devices;
 
-/// <summary>Reads and merges what this browser has saved for the lessons and challenges of the libraries.</summary>
+/// <summary>Reads and merges what this browser has saved for lessons, challenges and practice questions.</summary>
 internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary lessons, ChallengeLibrary challenges)
 {
-    /// <summary>Returns the progress in everything that the student has started, without a class.</summary>
+    /// <summary>Returns the progress in everything that the student has started, without class or homework.</summary>
     public async Task<PortableProgress> ReadAsync()
     {
         var savedLessons = new Dictionary<string, SavedLessonState>();
@@ -32,7 +33,8 @@ internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary
             }
         }
 
-        return new PortableProgress(savedLessons, savedChallenges, null);
+        var practice = PracticeScore.Parse(await storage.ReadAsync(PracticeScore.StorageKey));
+        return new PortableProgress(savedLessons, savedChallenges, null) { Practice = practice.Pack() };
     }
 
     /// <summary>Counts the lessons and challenges that a merge skips, because the libraries lack them.</summary>
@@ -95,6 +97,13 @@ internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary
                     SavedChallengeState.GetStorageKey(id),
                     own => drafts.MergeChallenge(id, entry.Challenge, SavedChallengeState.Parse(own), saved).Serialize());
             }
+        }
+
+        if (incoming.Practice is { } practice)
+        {
+            yield return (
+                PracticeScore.StorageKey,
+                own => PracticeScore.Parse(own).Merge(PracticeScore.Unpack(practice)).Serialize());
         }
     }
 

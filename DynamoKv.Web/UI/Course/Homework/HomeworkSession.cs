@@ -81,6 +81,27 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
         Changed?.Invoke();
     }
 
+    /// <summary>Continues another device's work. This browser keeps its own edition of the same assignment.</summary>
+    /// <returns>False if the homework page has an error or a conflict to show.</returns>
+    public async Task<bool> TryContinueAsync(string assignment, string? submission)
+    {
+        await RestoreAsync();
+        Notice = null;
+        if (Assignment is null || AssignmentReader.Read(assignment, sources).Assignment?.Id != Assignment.Id)
+        {
+            await OpenAssignmentAsync(assignment);
+        }
+
+        if (Notice is null && submission is not null)
+        {
+            await ImportAsync(Encoding.UTF8.GetBytes(submission));
+            await (Work?.Saving ?? Task.CompletedTask);
+        }
+
+        Changed?.Invoke();
+        return Notice is not { IsError: true } && Conflicts.IsEmpty && !HasSaveFailed;
+    }
+
     /// <summary>Switches to the variant and the answers of a student ID, which must be valid.</summary>
     public async Task SelectStudentAsync(string student)
     {

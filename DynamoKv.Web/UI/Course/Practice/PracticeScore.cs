@@ -16,6 +16,8 @@ internal sealed class PracticeScore(ImmutableArray<PracticeResult> results)
 
     public int Answered => results.Count(result => result.IsRight is not null);
 
+    private ImmutableArray<PracticeResult> Results => results;
+
     /// <summary>Reads stored text, and skips any damaged line.</summary>
     public static PracticeScore Parse(string? text) =>
         new([.. (text ?? "").Split('\n').Select(ParseLine).OfType<PracticeResult>()]);
@@ -27,9 +29,45 @@ internal sealed class PracticeScore(ImmutableArray<PracticeResult> results)
     public PracticeScore With(PracticeResult result) =>
         Has(result.Topic, result.Seed) ? this : new([.. results.Add(result).TakeLast(MaxResults)]);
 
-    public string Serialize() => string.Join('\n', results.Select(result => TextTemplate.Format(
-        "{0} {1} {2}", result.Topic.Id(), result.Seed,
-        result.IsRight switch { true => "right", false => "wrong", _ => "shown" })));
+    /// <summary>Adds another device's results as the oldest ones. This score's results stay as they are.</summary>
+    public PracticeScore Merge(PracticeScore other) => new(
+    [
+        .. other.Results.ExceptBy(results.Select(own => (own.Topic, own.Seed)), result => (result.Topic, result.Seed))
+            .Concat(results).TakeLast(MaxResults),
+    ]);
+
+    public string Serialize() => string.Join('\n', results.Select(result =>
+        TextTemplate.Format("{0} {1} {2}", result.Topic.Id(), result.Seed, FormatOutcome(result))));
+
+    /// <summary>
+    /// Groups the results by topic and outcome, and gives each group's seeds as the gaps between them. A full score
+    /// fits in a link only in this form. Returns null if there are no results.
+    /// </summary>
+    public Dictionary<string, ulong[]>? Pack() => results.IsEmpty ? null : results
+        .GroupBy(result => $"{result.Topic.Id()} {FormatOutcome(result)}", result => result.Seed)
+        .ToDictionary(
+            group => group.Key,
+            ulong[] (group) => [.. group.Order().Zip(group.Order().Prepend(0UL), (seed, before) => seed - before)]);
+
+    /// <summary>Skips any damaged group. The order of the seeds favors no outcome when old results are dropped.</summary>
+    public static PracticeScore Unpack(IReadOnlyDictionary<string, ulong[]>? groups)
+    {
+        var unpacked = new List<PracticeResult>();
+        foreach (var (name, gaps) in groups ?? ImmutableDictionary<string, ulong[]>.Empty)
+        {
+            var seed = 0UL;
+            if (gaps is not null && name.Split(' ') is [var topic, var outcome]
+                && ParseLine($"{topic} 0 {outcome}") is { } result)
+            {
+                unpacked.AddRange(gaps.Select(gap => result with { Seed = unchecked(seed += gap) }));
+            }
+        }
+
+        return Empty.Merge(new([.. unpacked.OrderBy(result => result.Seed)]));
+    }
+
+    private static string FormatOutcome(PracticeResult result) =>
+        result.IsRight switch { true => "right", false => "wrong", _ => "shown" };
 
     private static PracticeResult? ParseLine(string line) =>
         line.Split(' ') is [var id, var number, ("right" or "wrong" or "shown") and var outcome]

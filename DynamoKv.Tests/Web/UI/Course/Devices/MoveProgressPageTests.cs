@@ -1,11 +1,14 @@
 using Bunit;
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Tests.UI.Course.Classes;
+using DynamoKv.Tests.UI.Course.Homework;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Challenges;
 using DynamoKv.Web.UI.Course.Devices;
+using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
@@ -39,6 +42,31 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
         Assert.Equal(new ClassMembership(classroom.Code.Text, "id-1"), ProgressLink.Read(link).Progress!.Student);
         Assert.DoesNotContain(classroom.TeacherKey, content, StringComparison.Ordinal);
         Assert.Single(page.FindAll(".scan-code"));
+    }
+
+    [Fact]
+    public async Task The_link_carries_the_homework_without_the_teachers_solutions()
+    {
+        SetUpBrowserIdentity(null, null);
+        var phone = BunitContext.Services.GetRequiredService<HomeworkSession>();
+        await phone.OpenFileAsync(PlantedSolution.Assignment + "\n  - questions: merge-clocks");
+        await phone.SelectStudentAsync("s1");
+        phone.Work!.Record("merge-clocks", new ItemAnswer.ToQuestions(["mine"]));
+
+        var link = Open(RemoteSite + Address).WaitForElement(".progress-offer input").GetAttribute("value")!;
+
+        var content = LinkFragment.Unpack(link.Split("#progress=1.")[1], ProgressLink.MaxExpandedLength).Text!;
+        Assert.DoesNotContain(PlantedSolution.Marker, content, StringComparison.Ordinal);
+        var progress = ProgressLink.Read(link).Progress!;
+        var laptop = new HomeworkSession(
+            new HomeworkStorage(new FakeBrowserStorage().Connect()),
+            BunitContext.Services.GetRequiredService<AssignmentSources>());
+        Assert.True(await laptop.TryContinueAsync(progress.Assignment!, progress.Submission));
+        Assert.Equal(phone.WriteSubmission(phone.Work), laptop.WriteSubmission(laptop.Work!));
+
+        laptop.Work!.Record("merge-clocks", new ItemAnswer.ToQuestions(["other"]));
+        Assert.False(await laptop.TryContinueAsync(progress.Assignment!, progress.Submission));
+        Assert.Single(laptop.Conflicts);
     }
 
     [Fact]
