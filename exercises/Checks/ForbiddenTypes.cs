@@ -26,7 +26,8 @@ internal static class ForbiddenTypes
         {
             Require.That(
                 type.Namespace != Namespace,
-                $"The solution uses {type.Name} from {Namespace}, which the rules forbid. Write the merge logic yourself.");
+                $"The solution uses {type.Name} from {Namespace}, which the rules forbid. "
+                + "Write the merge logic yourself.");
             if (!visited.Add(type))
             {
                 continue;

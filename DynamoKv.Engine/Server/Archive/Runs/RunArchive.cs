@@ -136,12 +136,13 @@ public sealed class RunArchive(ArchiveDatabase database)
     }
 
     /// <summary>Changes who may see a run. Does nothing if the run does not exist.</summary>
-    internal void SetPrivacy(long id, bool isPrivate, string? owner) => database.Change(connection => connection.Execute(
-        """
-        INSERT INTO run_details (run, is_coursework, owner) SELECT id, @isPrivate, @owner FROM runs WHERE id = @id
-        ON CONFLICT (run) DO UPDATE SET is_coursework = @isPrivate, owner = @owner
-        """,
-        new { id, isPrivate, owner }));
+    internal void SetPrivacy(long id, bool isPrivate, string? owner) =>
+        database.Change(connection => connection.Execute(
+            """
+            INSERT INTO run_details (run, is_coursework, owner) SELECT id, @isPrivate, @owner FROM runs WHERE id = @id
+            ON CONFLICT (run) DO UPDATE SET is_coursework = @isPrivate, owner = @owner
+            """,
+            new { id, isPrivate, owner }));
 
     /// <summary>Deletes runs beyond the retention limits, except open runs. Returns the number deleted.</summary>
     public int ApplyRetention(RunRetention retention, DateTimeOffset now, IReadOnlySet<long> open)

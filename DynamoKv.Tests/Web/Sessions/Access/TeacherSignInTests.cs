@@ -62,5 +62,6 @@ public sealed class TeacherSignInTests : IDisposable
         Assert.True(server.IsValid(server.TrySignIn(Password)!));
     }
 
-    private TeacherSignIns Start(string? password = Password) => new(new TeacherPassword(password), _time, _folder.Path);
+    private TeacherSignIns Start(string? password = Password) =>
+        new(new TeacherPassword(password), _time, _folder.Path);
 }

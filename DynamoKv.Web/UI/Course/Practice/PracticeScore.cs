@@ -49,7 +49,7 @@ internal sealed class PracticeScore(ImmutableArray<PracticeResult> results)
             group => group.Key,
             ulong[] (group) => [.. group.Order().Zip(group.Order().Prepend(0UL), (seed, before) => seed - before)]);
 
-    /// <summary>Skips any damaged group. The order of the seeds favors no outcome when old results are dropped.</summary>
+    /// <summary>Skips damaged groups. Sorts by seed, so that dropping the oldest results favors no outcome.</summary>
     public static PracticeScore Unpack(IReadOnlyDictionary<string, ulong[]>? groups)
     {
         var unpacked = new List<PracticeResult>();

@@ -177,7 +177,8 @@ public sealed class ClassStateTests
     [Theory]
     [InlineData("clocks/vote", "Who has cart?", "B")]
     [InlineData("", "Who has `cart`?", "*B*")]
-    public void The_results_csv_drops_a_lessons_markup_but_keeps_a_teachers_text(string step, string asked, string answer)
+    public void The_results_csv_drops_a_lessons_markup_but_keeps_a_teachers_text(
+        string step, string asked, string answer)
     {
         var classroom = CreateClass("Ann")
             .OpenPrediction(new PredictionDefinition("Who has `cart`?", ["A", "*B*"], 1) { StepId = step }).State

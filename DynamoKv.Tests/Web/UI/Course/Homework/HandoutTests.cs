@@ -21,7 +21,8 @@ public sealed class HandoutTests : ClassroomPageTestBase
         var panel = BunitContext.Render<HomeworkPanel>();
         panel.FindComponent<InputFile>().UploadFiles(
             InputFileContent.CreateFromText(PlantedSolution.Assignment + moreItems, "week.yaml"));
-        panel.WaitForAssertion(() => Assert.Contains(TeachText.DownloadHandout, panel.Markup, StringComparison.Ordinal));
+        panel.WaitForAssertion(
+            () => Assert.Contains(TeachText.DownloadHandout, panel.Markup, StringComparison.Ordinal));
 
         for (var index = 0; index < panel.FindAll("button").Count; index++)
         {
@@ -43,13 +44,14 @@ public sealed class HandoutTests : ClassroomPageTestBase
     {
         var own = SampleAssignment.Require(PlantedSolution.Assignment);
         var handout = SampleAssignment.Require(AssignmentHandout.Create(PlantedSolution.Assignment));
+        var cancellation = Xunit.TestContext.Current.CancellationToken;
 
         AssertSameExceptForSolutions(own, handout);
         foreach (var student in Enumerable.Range(0, 8).Select(number => $"s{number}"))
         {
             var work = SampleAssignment.Solve(own, student);
-            var seen = await new AssignmentScorer(handout).ScoreAsync(work, Xunit.TestContext.Current.CancellationToken);
-            var graded = await new AssignmentScorer(own).ScoreAsync(work, Xunit.TestContext.Current.CancellationToken);
+            var seen = await new AssignmentScorer(handout).ScoreAsync(work, cancellation);
+            var graded = await new AssignmentScorer(own).ScoreAsync(work, cancellation);
             Assert.Equal((4m, 4m, graded.Items[0].Reason), (seen.Points, graded.Points, seen.Items[0].Reason));
         }
     }
@@ -76,7 +78,8 @@ public sealed class HandoutTests : ClassroomPageTestBase
         var copy = ((AssignmentItem.OfChallenge)handout.Items[0]).Challenge;
         for (var variant = 0UL; variant <= (ulong)original.Alternatives.Length; variant++)
         {
-            var (expected, actual) = (ChallengeVariant.Create(original, variant), ChallengeVariant.Create(copy, variant));
+            var expected = ChallengeVariant.Create(original, variant);
+            var actual = ChallengeVariant.Create(copy, variant);
             Assert.Equal((expected.Par, expected.Text, null), (actual.Par, actual.Text, actual.Solution));
         }
     }

@@ -60,6 +60,18 @@ public sealed class CoursePagesTests : LessonPageTestBase
         Assert.StartsWith("DeCandia", page.Find(".sources li").TextContent, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("handout", false)]
+    [InlineData("answers", true)]
+    public void Only_the_answer_sheet_has_a_tasks_solution(string sheet, bool hasSolution)
+    {
+        Install(SmallestLesson.Text.Replace("value: butter", "value: planted", StringComparison.Ordinal));
+
+        var page = Open($"/lessons/my-first/{sheet}", ".sheet");
+
+        Assert.Equal(hasSolution, page.Markup.Contains("planted", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void The_page_asks_the_students_own_question_and_saves_its_seed()
     {
