@@ -41,6 +41,7 @@ public static class PageServices
         services.TryAddSingleton(new HostingMode(AllowsRemoteClients: false));
         services.AddSingleton<RunOwnershipRegistry>();
         services.AddScoped(CreateRunOwner);
+        services.AddScoped<RunSharing>();
         services.AddScoped(
             provider =>
                 new HomeRunSelector(
@@ -66,7 +67,8 @@ public static class PageServices
         services.AddScoped<ClassMemberships>();
         services.AddScoped<ClassProgressReporter>();
         services.TryAddSingleton(TeacherPassword.None);
-        services.AddSingleton<TeacherSignIns>().AddScoped<LessonAccess>().AddScoped<StudentRunTracker>();
+        services.TryAddSingleton<TeacherSignIns>();
+        services.AddScoped<LessonAccess>().AddScoped<StudentRunTracker>();
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
