@@ -1,8 +1,6 @@
 using Bunit;
-using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Course.Lessons;
-using DynamoKv.Web.UI.Lab.Controls;
-using DynamoKv.Web.UI.Views.Nodes;
 using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab;

@@ -1,6 +1,4 @@
 using Bunit;
-using DynamoKv.Web.UI.Lab.Controls;
-using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Tests.UI.Lab;
 

@@ -16,7 +16,7 @@ public sealed class PortablePracticeTests
         bool?[] outcomes = [true, false, null];
         for (var count = 0; count < PracticeScore.MaxResults; count++)
         {
-            var topic = PracticeTopics.All.ElementAt(random.NextInt32(PracticeTopics.All.Count()));
+            var topic = PracticeTopics.All.ElementAt(random.NextInt32(PracticeTopics.All.Count));
             score = score.With(new(topic, (ulong)random.NextInt32(1_000_000), outcomes[random.NextInt32(3)]));
         }
 
