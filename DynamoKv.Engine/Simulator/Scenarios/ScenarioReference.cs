@@ -27,7 +27,9 @@ internal static class ScenarioReference
         | Field | Production default | Basic default |
         |---|---|---|
         | `workload.keys.placement`, without a `script` or `by_hand` | `per_seed` | `fixed` |
-        | `cluster.service.background` | The value of `cluster.service.time` | `free` |
+        | `workload.keys.preload`, without a `script`, `by_hand` or sets | `true` up to 30,000 rows on all replicas. If one cell of a sweep is not preloaded by default, none is. | `false` |
+        | `cluster.service.background` | A ninth of the median of `cluster.service.time`, about the cost of a copied row on real nodes | `free` |
+        | `network.bandwidth` | `1Gbit/s` | `unlimited` |
         | `max`, `timeout`, `backoff` and `longest_backoff` in `workload.retry`, with `dotnet_client` | [Those of the .NET client](scenario-fields.md#workload) | `1`, `250ms`, `0ms` and `10s` |
 
         ## Format 1
@@ -178,7 +180,7 @@ internal static class ScenarioReference
         |---|---|
         | `cluster.nodes`, as a number | Added nodes join the racks and the sides of partitions in turn. A joining node gets an unused name, and a rolling fault is shortened if it would not finish. |
         | `cluster.quorum.n` | R and W are lowered to N. |
-        | `cluster.service.time` | If capacity was unlimited, `cluster.service.background` gets the same time. |
+        | `cluster.service.time` | If capacity was unlimited, `cluster.service.background` gets its production default, or in the plain profile the same time. |
 
         ## hunt
 
