@@ -89,7 +89,7 @@ public sealed class ExperimentPagesTests : ComponentTestBase
         var first = page.Find("a.card");
         Assert.Equal("experiments/a-node-crashes", first.GetAttribute("href"));
         Assert.Equal(3, first.QuerySelectorAll("path.line").Length);
-        Assert.Equal(12, page.Find("section").QuerySelectorAll("a.card").Length);
+        Assert.Equal(13, page.Find("section").QuerySelectorAll("a.card").Length);
         Assert.Single(page.FindAll("a[href='experiments/published/partition-strategies']"));
         Assert.Single(page.FindAll("a[href='experiments/gossip-by-fanout']"));
         Assert.All(page.FindAll("a.card h3"), title => Assert.NotEmpty(title.TextContent));
