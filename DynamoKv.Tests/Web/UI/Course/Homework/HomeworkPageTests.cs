@@ -55,7 +55,8 @@ public sealed class HomeworkPageTests : LessonPageTestBase
 
         Assert.Equal(TextTemplate.Format(HomeworkPageText.Summary, "week-1", 2, 4), summary);
         Assert.Equal(
-            Text, AssignmentLink.Read((string)Assert.Single(clipboard.Invocations["copyText"]).Arguments[0]!));
+            AssignmentHandout.Create(Text),
+            AssignmentLink.Read((string)Assert.Single(clipboard.Invocations["copyText"]).Arguments[0]!));
 
         _page.FindComponents<InputFile>()[^1].UploadFiles(InputFileContent.CreateFromText("items: 3", "bad.yaml"));
         var refusal = _page.WaitForElement(".doors [role=alert]").TextContent;
