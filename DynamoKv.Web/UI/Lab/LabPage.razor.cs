@@ -40,7 +40,6 @@ public sealed partial class LabPage : IAsyncDisposable
     private RequestPanel? _requestPanel;
     private NodeMenuTools _nodeMenuTools = null!;
     private string? _startedDemo;
-    private bool _wasRunMissing;
 
     [Parameter] public string Run { get; set; } = string.Empty;
 
@@ -186,15 +185,7 @@ public sealed partial class LabPage : IAsyncDisposable
         }
 
         StartLinkedDemo();
-        await RestoreFocusAsync();
-    }
-
-    /// <summary>A run that replaces the notice about a missing run removes the button that had the focus.</summary>
-    private Task RestoreFocusAsync()
-    {
-        var hasReplacedNotice = _wasRunMissing && Workspace.Run.IsOpen;
-        _wasRunMissing = !Workspace.Run.IsOpen && Run != HomeRunSelector.OwnRunAlias;
-        return hasReplacedNotice ? Workspace.Focus.FocusWhenRenderedAsync(PlayButtonId) : Task.CompletedTask;
+        await _missingRun.RestoreFocusAsync(Run, () => Workspace.Focus.FocusWhenRenderedAsync(PlayButtonId));
     }
 
     private void StartLinkedDemo()
